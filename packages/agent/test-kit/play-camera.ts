@@ -1,9 +1,11 @@
 /** For tests: records a scripted camera through a real ffmpeg, and reads what a player would show. */
+import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import type { TestContext } from "node:test";
-import { boxAt, parseTrackFragments, readBoxHeader } from "@attestry/core/internal/media";
 import { chooseClock, retimeFrames } from "../src/camera/open-camera.ts";
-import { openFrames } from "../src/camera/read-frames.ts";
+import { type Frame, openFrames, readFrames, readHeader } from "../src/camera/read-frames.ts";
+import { createFragmentWriter } from "../src/camera/write-fragments.ts";
+import { readHeaderTracks } from "../src/live/retime-mp4.ts";
 import { splitLiveStream } from "../src/live/split-live-stream.ts";
 import type { SourceChunk } from "../src/segmenter.ts";
 import { createByteReader } from "../src/sources/byte-reader.ts";
@@ -13,37 +15,42 @@ import { running, segment } from "./live-video.ts";
 import { type Script, shotsOf, startScriptedCamera } from "./scripted-camera.ts";
 
 /**
- * The camera sends everything at once. So the recorder gets a clock that shows, for each fragment from ffmpeg, when
- * the script lets the packet arrive that completes the fragment.
+ * The camera sends everything at once. The recorder then gets each frame at the time at which the script and ffmpeg
+ * would let it arrive. ffmpeg 5.1 holds three pictures back, or one of MJPEG, and six packets of sound.
  */
 export async function recordCamera(t: TestContext, script: Script): Promise<LiveFile[]> {
   using camera = await startScriptedCamera(script);
-  const { device, world, finish } = await stageLive(t);
   const stream = await openFrames(camera.url, running);
-  const { head, pieces } = await peekStream(stream.output, running);
+  const reader = createByteReader((await peekStream(stream.output, running)).pieces);
+  const header = await readHeader(reader);
+  const tracks = readHeaderTracks(header);
+  const frames = await Array.fromAsync(readFrames(reader, tracks, () => 0));
+  assert.equal(await stream.ended, undefined);
 
-  const shots = shotsOf(script);
-  const [pictures, sounds] = [shots.filter((shot) => shot.isPicture), shots.filter((shot) => !shot.isPicture)];
-  const counts = new Map<number, number>();
-  async function* onTime(): AsyncGenerator<SourceChunk> {
-    const reader = createByteReader(pieces);
-    for (let box = readBoxHeader(await reader.peek(8)); box !== undefined; box = readBoxHeader(await reader.peek(8))) {
-      await reader.peek(box.length);
-      const bytes = reader.take(box.length);
-      for (const { id, runs } of parseTrackFragments(boxAt(bytes, "moof") ?? new Uint8Array(), []) ?? [])
-        counts.set(id, (counts.get(id) ?? 0) + runs.flat().length);
-      // A packet of AAC has 1024 samples, and a shot has 800.
-      const written = [pictures[(counts.get(1) ?? 0) - 1], sounds[Math.floor(1.28 * ((counts.get(2) ?? 0) - 1))]];
-      const next = shots[1 + Math.max(...written.map((shot) => (shot ? shots.indexOf(shot) : -1)))];
-      world.elapsedMs = Math.max(world.elapsedMs, next?.arrivesMs ?? script.durationMs);
-      yield { bytes };
+  const timedFrames = tracks.flatMap((track) => {
+    const isPicture = track.handler === "vide";
+    const shots = shotsOf(script).filter((shot) => shot.isPicture === isPicture);
+    // A packet of AAC has 1024 samples, and a shot has 800.
+    const shotOf = (index: number) =>
+      shots[isPicture ? index + (script.format === "MJPEG" ? 1 : 3) : Math.floor(1.28 * (index + 6))];
+    const ownFrames = frames.filter((frame) => frame.track === track);
+    return ownFrames.map((frame, index) => ({ ...frame, arrivedMs: shotOf(index)?.arrivesMs ?? script.durationMs }));
+  });
+
+  const { device, world, finish } = await stageLive(t);
+  async function* arrive(): AsyncGenerator<Frame> {
+    for (const frame of timedFrames.toSorted((a, b) => a.arrivedMs - b.arrivedMs)) {
+      world.elapsedMs = frame.arrivedMs;
+      yield frame;
     }
   }
-
-  const [clock, layout] = [await chooseClock(camera.url, stream, 0), { fragmentMs: 2000, separateTracks: false }];
-  const chunks = splitLiveStream(retimeFrames(onTime(), clock, layout, () => world.elapsedMs));
-  await device.record({ chunks, segment, hasCheckedTimes: true, ...detectContentKind(head) }, running);
-  await stream.ended;
+  async function* retime(): AsyncGenerator<SourceChunk> {
+    const writer = createFragmentWriter(tracks, { fragmentMs: segment.size, separateTracks: false });
+    yield { bytes: header };
+    yield* retimeFrames(arrive(), await chooseClock(camera.url, stream, 0), writer, () => world.elapsedMs);
+  }
+  const source = { chunks: splitLiveStream(retime()), segment, hasCheckedTimes: true, ...detectContentKind(header) };
+  await device.record(source, running);
   return finish();
 }
 

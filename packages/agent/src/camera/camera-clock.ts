@@ -19,8 +19,8 @@ export const toleranceMs = 750;
 const maxTrackSkewMs = 30_000;
 /** ffmpeg passes on the frames from which it learned the stream's format within this time. */
 const firstBurstMs = 1000;
-/** A shorter run of frames does not show their pace. */
-const minRunMs = 500;
+/** ffmpeg holds fewer frames than this back. After a pause they come first, and say nothing about the camera's pace. */
+const minFramesForPace = 9;
 /** By how much a camera's clock may run slower than the recorder's: a quartz is off by a twentieth of this. */
 const maxDrift = 0.002;
 /** Each track shows a step of the camera's clock within this time, at its next sender report (RFC 3550 §6.2). */
@@ -33,8 +33,15 @@ interface TrackState {
   readonly arrivedMs: number;
   /** A frame's arrival minus its time, when the network is at its fastest. */
   readonly lagMs: number;
-  /** Whether the track has paused, and has not caught up since. */
-  readonly isLate: boolean;
+  /** Set if the track has paused, and has not caught up since. */
+  readonly delay: Delay | undefined;
+}
+
+/** The first frame after a pause, and how many frames have come since. */
+interface Delay {
+  readonly arrivedMs: number;
+  readonly timeMs: number;
+  readonly frameCount: number;
 }
 
 type Run = readonly [Frame, ...Frame[]];
@@ -61,22 +68,17 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     return stampMs + runLagMs - (isFirstBurst ? openedAtMs - firstTimeMs : lagMs);
   }
 
-  /** @param run the frame, and the later ones until the next jump */
   function chooseOffset(state: TrackState, run: Run): number {
-    const {
-      offsetMs,
-      pace: { dueMs },
-      lagMs,
-      isLate,
-    } = state;
+    const { offsetMs, pace, lagMs, delay } = state;
+    const { dueMs } = pace;
     const stampMs = earliestStampOf(run, state);
     const liveMs = Math.max(dueMs, liveTimeOf(stampMs, run, lagMs));
-    if (openedAtMs !== undefined && run[0].stepMs === 0 && run[1]?.stepMs === 0) return liveMs - stampMs; // the clock stands still
-
-    const followsOutage = isLate && liveMs - dueMs >= minGapMs;
+    const standsStill = openedAtMs !== undefined && run[0].stepMs === 0 && run[1]?.stepMs === 0;
+    if (standsStill) return liveMs - stampMs;
 
     // Unless frames catch up after a pause, they are live, even if the camera's clock stood still meanwhile.
-    const earliestMs = followsOutage && keepsRealTime(run) ? liveMs - minGapMs : dueMs - toleranceMs;
+    const followsOutage = delay !== undefined && liveMs - dueMs >= minGapMs;
+    const earliestMs = followsOutage && keepsRealTime(delay, run, offsetMs) ? liveMs - minGapMs : dueMs - toleranceMs;
     const [fittingMs] = [offsetMs, newest?.offsetMs ?? offsetMs]
       .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
       .sort((a, b) => Math.abs(stampMs + a - liveMs) - Math.abs(stampMs + b - liveMs) || 0);
@@ -100,7 +102,7 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
   }
 
   function offsetOf(frame: Frame, laterFrames: () => readonly Frame[], state: TrackState): number {
-    const isPlain = runsOn(frame, state) && !state.isLate && state.offsetMs === newest?.offsetMs;
+    const isPlain = runsOn(frame, state) && state.delay === undefined && state.offsetMs === newest?.offsetMs;
     const offsetMs = isPlain ? state.offsetMs : chooseOffset(state, untilNextJump(frame, laterFrames(), state.pace));
     return restoreSync(offsetMs, frame.arrivedMs);
   }
@@ -110,14 +112,15 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     const state = states.get(track);
     firstArrivalMs ??= arrivedMs;
     const pauseMs = arrivedMs - (state?.arrivedMs ?? arrivedMs);
-    const isLate = openedAtMs !== undefined && (pauseMs >= minGapMs || state?.isLate === true);
+    const delay = state === undefined || openedAtMs === undefined ? undefined : continueDelay(state, arrivedMs);
 
-    const offsetMs = state === undefined ? beginTrack(frame) : offsetOf(frame, laterFrames, { ...state, isLate });
+    const offsetMs = state === undefined ? beginTrack(frame) : offsetOf(frame, laterFrames, { ...state, delay });
     const timeMs = frame.timeMs + offsetMs;
 
     const pace = paceAfter(state?.pace, timeMs);
     const lagMs = Math.min((state?.lagMs ?? Number.POSITIVE_INFINITY) + maxDrift * pauseMs, arrivedMs - timeMs);
-    states.set(track, { offsetMs, pace, arrivedMs, lagMs, isLate: isLate && arrivedMs - timeMs - lagMs >= minGapMs });
+    const hasCaughtUp = arrivedMs - timeMs - lagMs < minGapMs;
+    states.set(track, { offsetMs, pace, arrivedMs, lagMs, delay: hasCaughtUp ? undefined : delay });
     latestMs = timeMs;
     return timeMs;
   };
@@ -134,11 +137,16 @@ function earliestStampOf(run: Run, state: TrackState): number {
   return runsOn(run[0], state) ? Math.max(stampMs, state.pace.dueMs - state.offsetMs) : stampMs;
 }
 
-/** Whether the frames arrived about as fast as they play, and for long enough to tell. */
-function keepsRealTime(run: Run): boolean {
-  const spanOf = (times: number[]): number => Math.max(...times) - Math.min(...times);
-  const arrivalSpanMs = spanOf(run.map(({ arrivedMs }) => arrivedMs));
-  return arrivalSpanMs >= minRunMs && spanOf(run.map(({ timeMs }) => timeMs)) <= 1.5 * arrivalSpanMs;
+function continueDelay({ delay, pace, arrivedMs: previousMs }: TrackState, arrivedMs: number): Delay | undefined {
+  if (delay !== undefined) return { ...delay, frameCount: delay.frameCount + 1 };
+  return arrivedMs - previousMs >= minGapMs ? { arrivedMs, timeMs: pace.dueMs, frameCount: 0 } : undefined;
+}
+
+/** Whether the frames since a pause have arrived about as fast as they play, and are enough to tell. */
+function keepsRealTime(delay: Delay, run: Run, offsetMs: number): boolean {
+  const { timeMs, arrivedMs } = run.at(-1) as Frame;
+  const playedMs = timeMs + offsetMs - delay.timeMs;
+  return delay.frameCount + run.length >= minFramesForPace && playedMs <= 1.5 * (arrivedMs - delay.arrivedMs);
 }
 
 function untilNextJump(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): Run {

@@ -8,7 +8,7 @@ import { type PeekedStream, peekStream } from "../sources/peek-stream.ts";
 import { createArrivalClock } from "./arrival-clock.ts";
 import { createCameraClock, type FrameClock, toleranceMs } from "./camera-clock.ts";
 import { canPassTimeStamps, type Frame, openFrames, readFrames, readHeader } from "./read-frames.ts";
-import { createFragmentWriter, type FragmentLayout } from "./write-fragments.ts";
+import { createFragmentWriter, type FragmentLayout, type FragmentWriter } from "./write-fragments.ts";
 
 export interface CameraStream extends PeekedStream, Pick<FfmpegStream, "ended" | "hasDuration"> {
   /** False for MPEG-TS, and with an ffmpeg before version 4.4. */
@@ -31,13 +31,16 @@ export async function openCamera(address: string, layout: FragmentLayout, stop: 
   const openedAtMs = performance.now();
   const stream = await openFrames(address, stop);
   const { head, pieces } = await peekStream(stream.output, stop);
-  const clock = await chooseClock(address, stream, openedAtMs);
-  return {
-    ...stream,
-    head,
-    pieces: retimeFrames(pieces, clock, layout, () => performance.now()),
-    hasCheckedTimes: true,
-  };
+  const timeOf = await chooseClock(address, stream, openedAtMs);
+
+  async function* retime(): AsyncGenerator<SourceChunk> {
+    const [reader, elapsed] = [createByteReader(pieces), (): number => performance.now()];
+    const header = await readHeader(reader);
+    yield { bytes: header };
+    const tracks = readHeaderTracks(header);
+    yield* retimeFrames(readFrames(reader, tracks, elapsed), timeOf, createFragmentWriter(tracks, layout), elapsed);
+  }
+  return { ...stream, head, pieces: retime(), hasCheckedTimes: true };
 }
 
 export async function chooseClock(address: string, stream: FfmpegStream, openedAtMs: number): Promise<FrameClock> {
@@ -47,21 +50,15 @@ export async function chooseClock(address: string, stream: FfmpegStream, openedA
 }
 
 /**
- * Packs the single frames of `openFrames` into fragments, at the times that `timeOf` gives them.
+ * Packs the frames into fragments, at the times that `timeOf` gives them.
  * @param elapsed the monotonic clock, in milliseconds
  */
 export async function* retimeFrames(
-  chunks: AsyncIterable<SourceChunk>,
+  frames: AsyncIterable<Frame>,
   timeOf: FrameClock,
-  layout: FragmentLayout,
+  writer: FragmentWriter,
   elapsed: () => number,
 ): AsyncGenerator<SourceChunk> {
-  const reader = createByteReader(chunks);
-  const header = await readHeader(reader);
-  yield { bytes: header };
-
-  const tracks = readHeaderTracks(header);
-  const writer = createFragmentWriter(tracks, layout);
   const waiting: Frame[] = [];
 
   function* writeWhile(isReady: (frame: Frame) => boolean): Generator<SourceChunk> {
@@ -72,7 +69,7 @@ export async function* retimeFrames(
     }
   }
 
-  for await (const frame of readFrames(reader, tracks, elapsed)) {
+  for await (const frame of frames) {
     waiting.push(frame);
     yield* writeWhile(({ arrivedMs }) => elapsed() - arrivedMs >= lookaheadMs || waiting.length > maxWaitingFrames);
   }

@@ -26,6 +26,7 @@ const hourMs = 3_600_000;
 function addIncident(world: World, incident: Incident): string {
   const { script } = world;
   world.calmAtMs = incident.atMs + (incident.kind === "the clock is set" ? 0 : incident.ms);
+  if (incident.kind === "the camera hangs") world.calmAtMs += 2000; // only the pictures after it tell it from a stall
   const durationMs = 2000 * Math.ceil((world.calmAtMs + calmMs) / 2000);
   world.script = { ...script, durationMs, incidents: [...script.incidents, incident] };
   return `${script.format}${script.hasSound ? " with sound" : ""}: ${JSON.stringify(incident)}`;
@@ -121,7 +122,34 @@ test("a camera's recording plays as it was filmed", { skip }, (t) =>
       calmAtMs: calmMs,
     }),
     checkPromises: ({ script }) => checkPromises(t, script),
-    stories: 80,
+    stories: 120,
     maxEvents: 6,
+  }),
+);
+
+test("a step of the clock that one track shows long before the other keeps sound and picture in sync", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 20_000,
+    incidents: [{ kind: "the clock is set", atMs: 10_400, ms: -900, shownIn: "sender reports" }],
+  }),
+);
+
+test("the frames that ffmpeg held back before an outage stay before the outage", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 32_000,
+    incidents: [{ kind: "the network loses everything", atMs: 15_200, ms: 8400 }],
+  }),
+);
+
+test("an MJPEG camera plays at its own even pace, although the network stalls", { skip }, (t) =>
+  checkPromises(t, {
+    format: "MJPEG",
+    hasSound: false,
+    durationMs: 20_000,
+    incidents: [400, 1500, 4000].map((ms, index) => ({ kind: "the network stalls", atMs: 4000 * (index + 1), ms })),
   }),
 );
