@@ -22,7 +22,7 @@ export {
   type VoteOutcome as Vote,
   writeInvitation,
 } from "./membership.ts";
-export { checkEmpty } from "./network-folder.ts";
+export { checkEmpty, isLocalTrial } from "./network-folder.ts";
 export {
   type ChainAccess,
   type ChainDescription,
@@ -45,7 +45,7 @@ export {
   startNetwork,
   stopNetwork,
 } from "./network-operations.ts";
-export { hasRemoteNodes, type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
+export { areTrialNodes, type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
 export { readMemberNames, readMemberSigners, readValidatorSets } from "./network-signers.ts";
 export { type NodeStatus, readStatus, type StatusOptions } from "./network-status.ts";
 export { findBesuUpgradeAdvice } from "./quorum/besu-versions.ts";

@@ -11,7 +11,7 @@ import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { Schema } from "@attestry/core/internal/schema";
 import { writeAtomically } from "@attestry/files";
 import { checkFields } from "./field-schemas.ts";
-import { formatPlan, type NetworkPlan, nodesOf } from "./network-plan.ts";
+import { areTrialNodes, formatPlan, type NetworkPlan, nodesOf } from "./network-plan.ts";
 
 export interface NetworkFolder {
   readonly path: string;
@@ -35,6 +35,19 @@ export function networkPathsOf(folder: string): NetworkPaths {
     keysFolder: (member) => join(folder, "keys", member),
     nodeFolder: (node) => join(folder, "nodes", node),
   };
+}
+
+/**
+ * Whether the nodes are processes of this machine. A node with an `rpc` address is started by something else, such as
+ * Compose. Up to version 0.6.0, a trial could have regions, so a trial that already has data here stays a trial.
+ */
+export function isLocalTrial({ path, plan }: NetworkFolder): boolean {
+  // The regions and hosts in a plan of geth are for its deployment files, which run Besu with other keys.
+  if (plan.kind === "ethereum") return true;
+
+  const nodes = nodesOf(plan);
+  if (nodes.some(({ host, rpc }) => host !== undefined || rpc !== undefined)) return false;
+  return areTrialNodes(nodes) || existsSync(join(path, "nodes"));
 }
 
 /** The names below `nodes/`: one for each program that has run here. */

@@ -4,7 +4,13 @@ import { readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
 import { AttestryError, decodeSavedText } from "@attestry/core";
 import { kindForPlan } from "./kind-registry.ts";
-import { createNetworkFolder, listNodeFolders, type NetworkFolder, networkPathsOf } from "./network-folder.ts";
+import {
+  createNetworkFolder,
+  isLocalTrial,
+  listNodeFolders,
+  type NetworkFolder,
+  networkPathsOf,
+} from "./network-folder.ts";
 import type {
   ChainDescription,
   MemberAccess,
@@ -12,7 +18,7 @@ import type {
   ProgramOptions,
   StartedNetwork,
 } from "./network-kind.ts";
-import { hasRemoteNodes, type NetworkPlan } from "./network-plan.ts";
+import type { NetworkPlan } from "./network-plan.ts";
 import { stopProcess } from "./node-process.ts";
 import { checkClock, checkDisk } from "./preflight-checks.ts";
 import { parsePlan } from "./read-plan.ts";
@@ -40,7 +46,7 @@ export async function loadNetworkFolder(path: string): Promise<NetworkFolder> {
  */
 export async function startNetwork(path: string): Promise<StartedNetwork> {
   const network = await loadNetworkFolder(path);
-  if (!hasRemoteNodes(network.plan)) await checkDisk(network);
+  if (isLocalTrial(network)) await checkDisk(network);
   await checkClock(network);
   return kindForPlan(network.plan).start(network);
 }

@@ -152,12 +152,9 @@ function findNamed<Named extends { readonly name: string }>(
   );
 }
 
-/**
- * Whether the plan gives a node's address, which means that it runs on a real machine. Otherwise the nodes can be
- * processes of this machine.
- */
-export function hasRemoteNodes(plan: NetworkPlan): boolean {
-  return nodesOf(plan).some(({ host, rpc }) => host !== undefined || rpc !== undefined);
+/** Whether these nodes may all share one machine. A host or a region means that a node has a machine of its own. */
+export function areTrialNodes(nodes: readonly PlannedNode[]): boolean {
+  return nodes.every(({ host, region }) => host === undefined && region === localRegion);
 }
 
 export function regionsOf(plan: NetworkPlan): string[] {

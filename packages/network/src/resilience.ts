@@ -2,7 +2,7 @@
 
 import { kindForPlan } from "./kind-registry.ts";
 import type { FaultTolerance } from "./network-kind.ts";
-import { hasRemoteNodes, localRegion, type NetworkPlan, nodesOf, regionsOf } from "./network-plan.ts";
+import { areTrialNodes, type NetworkPlan, nodesOf, regionsOf } from "./network-plan.ts";
 
 const programByKind = { ethereum: "geth", quorum: "besu", fabric: "fabric", corda: "corda" } as const;
 
@@ -30,8 +30,7 @@ export function assessPlan(plan: NetworkPlan, use: PlanUse = defaultUseOf(plan))
   return { ...figures, warning: warning && `On real machines this plan runs Besu. ${warning}` };
 }
 
-const defaultUseOf = (plan: NetworkPlan): PlanUse =>
-  hasRemoteNodes(plan) || regionsOf(plan).some((region) => region !== localRegion) ? "deployment" : "trial";
+const defaultUseOf = (plan: NetworkPlan): PlanUse => (areTrialNodes(nodesOf(plan)) ? "trial" : "deployment");
 
 function assessKind(plan: NetworkPlan): Resilience {
   const nodes = nodesOf(plan);

@@ -95,10 +95,10 @@ export function configure(command: Command): void {
 
 /** Prints the plan's warnings, since the plan may have changed after the network was created. */
 async function warnOfPlan(output: CommandContext["output"], dir: string, use: PlanUse): Promise<void> {
-  const { assessPlan, findBesuUpgradeAdvice, hasRemoteNodes, loadNetworkFolder } = await loadNetworkModule();
+  const { assessPlan, findBesuUpgradeAdvice, isLocalTrial, loadNetworkFolder } = await loadNetworkModule();
   const network = await loadNetworkFolder(resolve(dir));
   // A trial runs the installed program, whatever version the plan has.
-  const advice = use === "deployment" || hasRemoteNodes(network.plan) ? findBesuUpgradeAdvice(network) : undefined;
+  const advice = use === "deployment" || !isLocalTrial(network) ? findBesuUpgradeAdvice(network) : undefined;
   for (const warning of [assessPlan(network.plan, use).warning, advice])
     if (warning !== undefined) output.note(warning);
 }
@@ -209,6 +209,18 @@ const nextSteps: Readonly<Record<string, string>> = {
   systemd: "on one machine at a time, as root: sh install.sh.",
 };
 
+/** A second copy of a trial's nodes would sign a second chain with the same keys. */
+const nextTrialSteps: Readonly<Record<string, string>> = {
+  compose: "on one machine only: docker compose up --detach, and as root sh schedule.sh for daily backups.",
+  kubernetes: "in one namespace of one cluster: kubectl apply -f ledger.yaml, for each member's file.",
+};
+
+async function findNextStep(dir: string, target: string): Promise<string | undefined> {
+  const { areTrialNodes, loadNetworkFolder, nodesOf } = await loadNetworkModule();
+  const { plan } = await loadNetworkFolder(resolve(dir));
+  return (areTrialNodes(nodesOf(plan)) ? nextTrialSteps : nextSteps)[target];
+}
+
 async function writeFiles({ output }: CommandContext, options: FilesOptions, dir: string): Promise<ExitCode> {
   const { withNotary = false, dryRun = false } = options;
   const printFiles = (label: string, names: readonly string[]): void => {
@@ -245,7 +257,7 @@ async function writeFiles({ output }: CommandContext, options: FilesOptions, dir
   }
   if (result.written.length > 0)
     output.note(
-      `Next, ${nextSteps[options.for]} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
+      `Next, ${await findNextStep(dir, options.for)} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
     );
   return 0;
 }

@@ -7,6 +7,7 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf, required } from "../option-table.ts";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
+import { describeFilesStep } from "./describe-files-step.ts";
 import { addFolderCommand, loadNetworkModule } from "./network-command.ts";
 
 interface FileOptions {
@@ -132,10 +133,19 @@ async function joinNetwork(
   });
   output.printJson({ folder: resolve(dir), request: requestPath, fingerprint });
   output.line(sanitize(requestPath));
-  output.note(`Start your nodes: attestry network up ${quotePath(dir)}`);
-  output.note("Then give that file to the members. It contains no secret. Tell them its fingerprint by telephone.");
+  output.note(await describeStartStep(dir, options));
+  output.note(
+    "Once your nodes run, give the request to the members. It contains no secret. Tell them its fingerprint by telephone.",
+  );
   output.note(`Each runs: attestry network accept DIR FILE --fingerprint ${fingerprint}`);
   return 0;
+}
+
+async function describeStartStep(dir: string, { host }: JoinOptions): Promise<string> {
+  const { isLocalTrial, loadNetworkFolder } = await loadNetworkModule();
+  const network = await loadNetworkFolder(resolve(dir));
+  if (isLocalTrial(network)) return `Start your nodes: attestry network up ${quotePath(dir)}`;
+  return describeFilesStep(dir, host === undefined);
 }
 
 async function replaceNode(

@@ -43,9 +43,26 @@ test("without a terminal, new names the options that it needs", async (t) => {
 
 test("`network new` says which regions got a node, and `network files` says how to use its output", async (t) => {
   const home = temporaryHome(t);
-  const made = await run(["network", "new", "n", "--kind", "quorum", "--members", "a,b", "--regions", "x,y,z"], {
-    home,
-  });
+  const made = await run(
+    [
+      "network",
+      "new",
+      "n",
+      "--kind",
+      "quorum",
+      "--members",
+      "a,b",
+      "--regions",
+      "x,y,z",
+      "--nodes",
+      "1",
+      "--domain",
+      "ledger.invalid",
+    ],
+    {
+      home,
+    },
+  );
   assert.match(made.stderr, /fewer nodes than regions: the plan has only x, y\./);
   const written = await run(["network", "files", "n", "--for", "compose", "--out", "out"], { home });
   assert.match(written.stderr, /docker compose up --detach, and as root sh schedule\.sh/);
@@ -75,7 +92,7 @@ test("a plan from the portal's form gets default host names, which Kubernetes an
 test("a plan of geth is judged for Besu wherever its files would run Besu", async (t) => {
   const home = temporaryHome(t);
   const create = (line: string) => run(`network new ${line} --kind ethereum --json`.split(" "), { home });
-  const spread = JSON.parse((await create("spread --members a,b,c,d,e --regions x,y,z")).stdout);
+  const spread = JSON.parse((await create("spread --members a,b,c,d,e --nodes 1 --regions x,y,z")).stdout);
   assert.partialDeepStrictEqual(spread, { judgedFor: "besu", spareNodes: 1, survivesRegion: false });
   assert.match(spread.warning, /runs Besu.*stops when its largest region is lost/);
 

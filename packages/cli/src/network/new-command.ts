@@ -10,6 +10,7 @@ import { addOptions, type OptionsOf } from "../option-table.ts";
 import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { canPrompt, withPrompts } from "../terminal/prompts.ts";
+import { describeFilesStep } from "./describe-files-step.ts";
 import { loadNetworkModule } from "./network-command.ts";
 
 const flags = {
@@ -109,7 +110,8 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
     cliOptions.kind === undefined || cliOptions.members === undefined
       ? await promptForMissing(cliOptions, dir)
       : cliOptions;
-  const { assessPlan, createNetwork, createPlan, listPinWarnings, planFields } = await loadNetworkModule();
+  const { areTrialNodes, assessPlan, createNetwork, createPlan, listPinWarnings, nodesOf, planFields } =
+    await loadNetworkModule();
   const plan = createPlan(toPlanOptions(options));
   await createNetwork(resolve(dir), plan);
   const { judgedFor, spareNodes, survivesRegion, warning } = assessPlan(plan);
@@ -128,7 +130,7 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
   for (const { name, nodes } of plan.members) {
     output.line(`${name}: ${nodes.map((node) => `${node.name} (${node.region})`).join(", ")}`);
   }
-  const regions = new Set(plan.members.flatMap(({ nodes }) => nodes.map(({ region }) => region)));
+  const regions = new Set(nodesOf(plan).map(({ region }) => region));
   if (regions.size < new Set(splitNames(options.regions ?? "")).size) {
     output.note(
       `There are fewer nodes than regions: the plan has only ${[...regions].join(", ")}. Use --nodes for more.`,
@@ -150,10 +152,11 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
     );
   } else if (!isForTrials)
     output.note(`Once it runs, add the other members: attestry network invite ${quotePath(dir)}`);
-  const runsElsewhere = plan.kind === "quorum" || plan.kind === "fabric" || options.domain !== undefined;
-  const nextStep = runsElsewhere
-    ? `Write the deployment files: attestry network files ${quotePath(dir)} --for compose --out machines`
-    : `Start the network: attestry network up ${quotePath(dir)}`;
+  const isTrial = areTrialNodes(nodesOf(plan));
+  const nextStep =
+    isTrial && isForTrials
+      ? `Start the network: attestry network up ${quotePath(dir)}`
+      : describeFilesStep(dir, !isTrial && options.domain === undefined);
   output.note(`The plan is in ${sanitize(join(dir, "network.yaml"))}. ${nextStep}`);
   return 0;
 }

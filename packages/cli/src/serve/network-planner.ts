@@ -26,14 +26,15 @@ export function createNetworkPlanner(folder: string | undefined): Networks {
 }
 
 async function buildNetworkArchive(request: NetworkRequest): Promise<Uint8Array> {
-  const { createNetwork, createPlan, writeDeploymentFiles } = await importNetworkPackage();
+  const { areTrialNodes, createNetwork, createPlan, nodesOf, writeDeploymentFiles } = await importNetworkPackage();
   const tempDir = await mkdtemp(join(tmpdir(), "attestry-network-"));
   try {
     const network = join(tempDir, "network");
     const { target, withNotary = false } = request;
-    // These two targets need host names, and the portal's form asks for none. The ending .internal is reserved for
-    // private networks.
-    const domain = target === "kubernetes" || target === "systemd" ? "ledger.internal" : undefined;
+    const isComposeTrial = target === "compose" && areTrialNodes(nodesOf(createPlan(request)));
+    const needsHosts = target !== undefined && target !== "azure" && !isComposeTrial;
+    // The portal's form asks for no host names. The ending .internal is reserved for private networks.
+    const domain = needsHosts ? "ledger.internal" : undefined;
     await createNetwork(network, createPlan({ ...request, domain }));
     if (target !== undefined) await writeDeploymentFiles(network, target, join(tempDir, target), { withNotary });
     return await archiveFolder(tempDir);

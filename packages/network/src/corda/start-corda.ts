@@ -4,9 +4,8 @@ import { existsSync } from "node:fs";
 import { rm } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, cordaContract } from "@attestry/core";
-import { listNodeFolders, type NetworkFolder, networkPathsOf } from "../network-folder.ts";
+import { isLocalTrial, listNodeFolders, type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { StartedNetwork } from "../network-kind.ts";
-import { nodesOf } from "../network-plan.ts";
 import { awaitAllStarts, findRunningProcess, type ProcessRecord, startProcess, stopProcess } from "../node-process.ts";
 import { checkPorts } from "../preflight-checks.ts";
 import { bridgeFolderOf, startBridge, writeBridgeSettings } from "./bridge-process.ts";
@@ -68,12 +67,10 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
  * key would sign a second history.
  */
 function refuseSecondCopy(network: NetworkFolder): void {
-  const remoteNode = nodesOf(network.plan).find(({ host }) => host !== undefined);
-  if (remoteNode === undefined || !hasCards(network)) return;
-  const command = `attestry network files ${network.path} --for compose --out machines`;
+  if (isLocalTrial(network) || !hasCards(network)) return;
   throw new AttestryError(
     "USAGE",
-    `${remoteNode.name} runs at ${remoteNode.host}, so this is no trial. Write the files: ${command}`,
+    "A plan with regions or hosts is no trial, so no node runs here. Write the files for real machines: attestry network files.",
   );
 }
 

@@ -1,9 +1,10 @@
 /**
  * Docker Compose: one project for each machine that the plan names, or one trial project for all nodes if it names
- * none.
+ * no hosts and no regions.
  */
 import { isIP } from "node:net";
 import type { GeneratedFiles } from "../network-kind.ts";
+import { areTrialNodes } from "../network-plan.ts";
 import { createTimerMonitoring } from "./backup/backup-alerts.ts";
 import type { BackupCommands } from "./backup/backup-script.ts";
 import { generateTimerFiles } from "./backup/backup-timer.ts";
@@ -31,7 +32,7 @@ import { renderShellScript } from "./shell-script.ts";
 const subnet = "172.30.71";
 
 export function generateComposeFiles(deployment: NetworkDeployment): GeneratedFiles {
-  if (deployment.nodes.every(({ host }) => host === undefined)) {
+  if (areTrialNodes(deployment.nodes)) {
     const allMachines = assignMachines(deployment, (_, index) => `${subnet}.${index + 10}`);
     return generateProject(deployment, allMachines, allMachines, undefined);
   }

@@ -100,9 +100,14 @@ test("a plan without hosts is a trial in one cluster, which opens nothing to the
 test("a member's image registry replaces Docker Hub only in its files, and is not shared with others", async () => {
   const plan = createPlan({ kind: "fabric", members: ["county", "court"], regions: ["usgovtexas"] });
   const members = plan.members.map((one) => (one.name === "court" ? { ...one, registry: "hub.court.gov/copy" } : one));
-  await createNetwork(join(home, "mirrored"), { ...plan, members });
-  for (const target of ["kubernetes", "azure"])
-    await writeDeploymentFiles(join(home, "mirrored"), target, join(home, "mirror"));
+  const network = { path: join(home, "mirrored"), plan: { ...plan, members } };
+  await createNetwork(network.path, network.plan);
+  await writeDeploymentFiles(network.path, "azure", join(home, "mirror"));
+  await writePlan(
+    network,
+    withNodes(network.plan, (node) => ({ ...node, region: "local" })),
+  );
+  await writeDeploymentFiles(network.path, "kubernetes", join(home, "mirror"));
   const prefixes = (member: string): Set<string | undefined> => {
     const text = ["ledger.yaml", "mainTemplate.json"].map((file) => read(`mirror/${member}/${file}`)).join();
     return new Set(

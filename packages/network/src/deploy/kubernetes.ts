@@ -1,10 +1,11 @@
 /**
  * Kubernetes: one manifest for each member and region, or trial manifests for a shared namespace if the plan names no
- * hosts. Each program has a fixed address, a persistent disk, and keys from secrets.
+ * hosts or regions. Each program has a fixed address, a persistent disk, and keys from secrets.
  */
 import { isIP } from "node:net";
 import { encodeBase64 } from "@attestry/core";
 import type { GeneratedFiles } from "../network-kind.ts";
+import { areTrialNodes } from "../network-plan.ts";
 import { createCronJobMonitoring } from "./backup/backup-alerts.ts";
 import { createSnapshotObjects } from "./backup/volume-snapshots.ts";
 import type { NetworkDeployment, NodeProgram, ProgramConfiguration } from "./deployment.ts";
@@ -25,7 +26,7 @@ import { generateMonitoringFiles, scrapeTargetsOf } from "./monitoring.ts";
 import { renderShellScript } from "./shell-script.ts";
 
 export function generateKubernetesFiles(deployment: NetworkDeployment): GeneratedFiles {
-  const isTrial = deployment.nodes.every(({ host }) => host === undefined);
+  const isTrial = areTrialNodes(deployment.nodes);
   const machines = assignMachines(deployment, isTrial ? ({ name }) => name : undefined);
   const clusterOf = ({ member, region }: Machine): string =>
     isTrial || machines.every((candidate) => candidate.member !== member || candidate.region === region)

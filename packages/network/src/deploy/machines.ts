@@ -21,7 +21,7 @@ export function assignMachines(
   const nodes = deployment.nodes.map((node, index) => {
     const host = node.host ?? hostOf?.(node, index);
     if (host === undefined) {
-      const message = `${node.name} has no "host" in network.yaml. Add the address where the other members reach it.`;
+      const message = `${node.name} has no "host" in network.yaml. Add the address where the other members reach it. For a trial with Compose or Kubernetes, name no host and set every region to local.`;
       throw new AttestryError("USAGE", message);
     }
     if (nodeByHost.has(host)) {

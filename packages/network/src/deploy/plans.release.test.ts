@@ -8,7 +8,7 @@ import { test } from "node:test";
 import { parseAllDocuments } from "yaml";
 import { noSchemas, openSchemas, type Resource } from "../../test-kit/arm.ts";
 import type { EvmNetwork } from "../evm/evm-network.ts";
-import type { NetworkPlan } from "../network-plan.ts";
+import { type NetworkPlan, withNodes } from "../network-plan.ts";
 import { describeBesu } from "../quorum/besu-deployment.ts";
 import { createQbftGenesis } from "../quorum/qbft-genesis.ts";
 import { createPlan } from "../read-plan.ts";
@@ -76,7 +76,7 @@ function networkOf(plan: NetworkPlan): Omit<EvmNetwork, "path"> {
 function allFiles(plan: NetworkPlan): Record<string, string> {
   const [bare, real] = [describeBesu(networkOf(plan)), describeBesu(networkOf(withHosts(plan)))];
   const made = {
-    trial: generateComposeFiles(bare),
+    trial: generateComposeFiles(describeBesu(networkOf(withNodes(plan, (node) => ({ ...node, region: "local" }))))),
     compose: generateComposeFiles(real),
     kubernetes: generateKubernetesFiles(real),
     systemd: generateSystemdFiles(real),

@@ -23,9 +23,7 @@ import {
   responses,
   transactions,
 } from "@attestry/ledger/fabric-messages";
-import { createInstallHintOptions } from "../install/install-program.ts";
-import { networkPathsOf } from "../network-folder.ts";
-import { hasRemoteNodes } from "../network-plan.ts";
+import { noLocalNodesError } from "../no-local-nodes.ts";
 import {
   type Administrator,
   type ChaincodeCall,
@@ -86,15 +84,7 @@ export async function findAdminClients(network: FabricNetwork): Promise<AdminCli
 export async function requireAdminClients(network: FabricNetwork): Promise<AdminClient[]> {
   const clients = await findAdminClients(network);
   if (clients.length > 0) return clients;
-  const message =
-    "Fabric's programs do not come with Attestry. For a trial, run attestry install fabric-nodes, and then attestry network up. " +
-    `For real machines, write what runs them (attestry network files), and add to your nodes in ${networkPathsOf(network.path).planFile} ` +
-    "where this machine reaches their peers, such as rpc: https://localhost:7051.";
-  throw new AttestryError(
-    "USAGE",
-    message,
-    hasRemoteNodes(network.plan) ? {} : createInstallHintOptions("fabric-nodes"),
-  );
+  throw noLocalNodesError(network, "fabric-nodes", "https://localhost:7051");
 }
 
 /** Timeout for peer discovery, and for chaincode functions whose names start with `Get`. */

@@ -10,7 +10,7 @@ import { v } from "@attestry/core/internal/schema";
 import { checkFields, malformedFileError } from "../field-schemas.ts";
 import { createNetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { JsonFields, Membership } from "../network-kind.ts";
-import { hasRemoteNodes } from "../network-plan.ts";
+import { areTrialNodes, nodesOf } from "../network-plan.ts";
 import { stopProcess } from "../node-process.ts";
 import { requireAdminClients } from "./admin-client.ts";
 import { planChangesToMatchCard, planRemovalChanges } from "./channel-changes.ts";
@@ -48,8 +48,11 @@ export const membership: Required<Membership> = {
 
   async join({ path, plan }, member, invitation) {
     const isTrial = invitation["isTrial"] === true;
-    if (isTrial && hasRemoteNodes(plan))
-      throw new AttestryError("USAGE", "This network is a trial on one machine. Leave out --host.");
+    if (isTrial && !areTrialNodes(nodesOf(plan)))
+      throw new AttestryError(
+        "USAGE",
+        "This network is a trial on one machine, so its plan can have no hosts or regions. Leave out --host and --region.",
+      );
     const invitationCards = checkFields(invitation["cards"], v.array(v.unknown()));
     const cards = plan.members
       .filter(({ name }) => name !== member.name)

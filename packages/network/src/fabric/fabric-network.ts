@@ -3,8 +3,8 @@ import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError, decodeBase64, encodeBase64 } from "@attestry/core";
-import { type NetworkFolder, writeFileAtomic } from "../network-folder.ts";
-import { hasRemoteNodes, nodesOf, type PlannedNode } from "../network-plan.ts";
+import { isLocalTrial, type NetworkFolder, writeFileAtomic } from "../network-folder.ts";
+import { nodesOf, type PlannedNode } from "../network-plan.ts";
 import { type FabricCard, type FabricNodeCard, hasMemberKeys, loadMemberCards } from "./fabric-members.ts";
 
 export interface FabricNetwork extends NetworkFolder {
@@ -45,7 +45,7 @@ export async function readBlockFile(file: string): Promise<Uint8Array> {
 
 /** @param mayBeTrial false for the channel of real machines, even where a trial has run */
 export async function loadFabricNetwork({ path, plan }: NetworkFolder, mayBeTrial = true): Promise<FabricNetwork> {
-  const isTrial = mayBeTrial && !hasRemoteNodes(plan) && existsSync(blockFileOf(path, "trial"));
+  const isTrial = mayBeTrial && isLocalTrial({ path, plan }) && existsSync(blockFileOf(path, "trial"));
   const cards = await loadMemberCards({ path, plan });
   const members = isTrial
     ? cards

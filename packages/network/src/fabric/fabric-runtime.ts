@@ -7,9 +7,9 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { signAnchorCall } from "@attestry/ledger/fabric";
-import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
+import { isLocalTrial, type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { ChannelAccess, NodeObservation, StartedNetwork } from "../network-kind.ts";
-import { hasRemoteNodes, type MemberNode } from "../network-plan.ts";
+import type { MemberNode } from "../network-plan.ts";
 import { findRunningProcess } from "../node-process.ts";
 import { createTestAnchor, createTestSigner } from "../test-anchor.ts";
 import {
@@ -46,8 +46,7 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const loadedNetwork = await loadFabricNetwork(folder);
   const chaincode = await readChaincode();
   const mayBeTrial =
-    !hasRemoteNodes(loadedNetwork.plan) &&
-    loadedNetwork.members.every(({ name }) => hasMemberKeys(loadedNetwork.path, name));
+    isLocalTrial(loadedNetwork) && loadedNetwork.members.every(({ name }) => hasMemberKeys(loadedNetwork.path, name));
   const network =
     loadedNetwork.isTrial || (mayBeTrial && findFabricHome() !== undefined)
       ? await startTrial(loadedNetwork, chaincode)

@@ -8,9 +8,8 @@ import { callRpc } from "@attestry/ledger/internal/answers";
 import type { EvmNetwork } from "../evm/evm-network.ts";
 import { listLocalAddresses } from "../evm/node-addresses.ts";
 import type { EvmAccess } from "../evm/open-chain-access.ts";
-import { networkPathsOf, writePlan } from "../network-folder.ts";
+import { isLocalTrial, networkPathsOf, writePlan } from "../network-folder.ts";
 import type { SettingSpec } from "../network-kind.ts";
-import { hasRemoteNodes } from "../network-plan.ts";
 import { createOperatorRpc } from "./operator-auth.ts";
 
 /** A plan without the setting lets anyone send, as the plans of earlier versions did. */
@@ -38,7 +37,7 @@ export async function allowSender({ network }: EvmAccess, account: string): Prom
     : { ...network.plan, settings: { ...settings, maySend: `${settings["maySend"]}, ${account}` } };
   await writePlan(network, plan);
   await updateTrialSenders({ ...network, plan });
-  if (!hasRemoteNodes(plan)) return undefined;
+  if (isLocalTrial(network)) return undefined;
   return (
     `The account is under maySend in ${networkPathsOf(network.path).planFile}. It can send once you have written your ` +
     "nodes' files again (attestry network files), and installed them. Its transactions wait for a block of your nodes, " +
@@ -52,7 +51,7 @@ export async function allowSender({ network }: EvmAccess, account: string): Prom
  */
 export async function updateTrialSenders(network: EvmNetwork): Promise<void> {
   const senders = listAllowedSenders(network);
-  if (senders === undefined || hasRemoteNodes(network.plan)) return;
+  if (senders === undefined || !isLocalTrial(network)) return;
   for (const node of await listLocalAddresses(network)) {
     const rpc = createOperatorRpc(network, node);
     const known = await callRpc(rpc, v.array(v.string()), "perm_getAccountsAllowlist");

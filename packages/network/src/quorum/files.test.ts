@@ -42,7 +42,7 @@ async function networkOf(folder: string, hosts: boolean): Promise<string> {
     kind: "quorum",
     members,
     nodes: 2,
-    regions: ["east", "west", "north"],
+    regions: hosts ? ["east", "west", "north"] : undefined,
     settings: { chainId: 4711 },
   });
   await createNetwork(path, plan);

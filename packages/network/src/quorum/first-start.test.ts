@@ -40,19 +40,20 @@ function deployed(change: (name: string, at: number) => Partial<PlannedNode>): N
 }
 
 const bare = deployed(() => ({}));
+const trial = deployed(() => ({ region: "local" }));
 const named = deployed((name) => ({ host: `${name}.example.gov` }));
 const numbered = deployed((_, at) => ({ host: `192.0.2.${at}`, outbound: [`198.51.100.${at}`] }));
 
 /** Each node's files, by target and kind of address. */
 function* everyNode(): Generator<[what: string, read: (name: string) => string]> {
   for (const { files } of [
-    ...[bare, named, numbered].map(generateComposeFiles),
+    ...[trial, named, numbered].map(generateComposeFiles),
     ...[named, numbered].map(generateSystemdFiles),
   ]) {
     for (const path of Object.keys(files).filter((one) => one.endsWith("/besu.toml")))
       yield [path, (name) => String(files[`${dirname(path)}/${name}`])];
   }
-  for (const [path, text] of [bare, named, numbered].flatMap((one) =>
+  for (const [path, text] of [trial, named, numbered].flatMap((one) =>
     Object.entries(generateKubernetesFiles(one).files),
   )) {
     const cluster = path.endsWith("ledger.yaml") ? applyManifest(String(text)) : undefined;
@@ -114,17 +115,17 @@ test("every call of the driver is open without a token, and no vote is", () => {
 test("files for clusters warn of nodes whose outbound addresses are not known", () => {
   assert.match(generateKubernetesFiles(named).note ?? "", /no "outbound" in network\.yaml: county-1, county-2/);
   assert.deepEqual(
-    [generateKubernetesFiles(numbered).note, generateKubernetesFiles(bare).note],
+    [generateKubernetesFiles(numbered).note, generateKubernetesFiles(trial).note],
     [undefined, undefined],
   );
 });
 
 test("a version of Besu that cannot run this chain is refused", () => {
   for (const version of ["25.12.0", "26.1.0", "26.7.0"]) {
-    const old = () => generateComposeFiles(deployed(() => ({ version })));
+    const old = () => generateComposeFiles(deployed(() => ({ region: "local", version })));
     assert.throws(old, { code: "USAGE", message: /needs 26\.7\.1 or later/ });
   }
-  assert.doesNotThrow(() => generateComposeFiles(deployed(() => ({ version: "26.10.0" }))));
+  assert.doesNotThrow(() => generateComposeFiles(deployed(() => ({ region: "local", version: "26.10.0" }))));
 });
 
 // EnodeURLImpl.Builder.ipAddress replaces a name that does not resolve with 127.0.0.1, and forgets the name.

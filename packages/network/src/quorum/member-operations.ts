@@ -8,10 +8,10 @@ import { ensureContract } from "../evm/network-contract.ts";
 import { type EvmNodeAddress, listLocalAddresses, listNodeAddresses } from "../evm/node-addresses.ts";
 import { awaitBlocks, observeNode, observeProcess, observeRemoteNode } from "../evm/observe-evm-node.ts";
 import { type EvmAccess, openChainAccess } from "../evm/open-chain-access.ts";
-import { createInstallHintOptions } from "../install/install-program.ts";
-import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
+import { isLocalTrial, type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { Ballot, JsonFields, NodeObservation, StartedNetwork } from "../network-kind.ts";
-import { hasRemoteNodes, nodesOf, type PlanMember, type PlannedNode } from "../network-plan.ts";
+import { nodesOf, type PlanMember, type PlannedNode } from "../network-plan.ts";
+import { noLocalNodesError } from "../no-local-nodes.ts";
 import { updateTrialSenders } from "./allowed-senders.ts";
 import { createOperatorRpc } from "./operator-auth.ts";
 import { emptyBlockPeriodSeconds } from "./qbft-genesis.ts";
@@ -26,13 +26,8 @@ async function requireLocalNodes(network: EvmNetwork): Promise<EvmNodeAddress[]>
   throw noAddressError(network);
 }
 
-function noAddressError({ path, plan }: NetworkFolder): AttestryError {
-  const message =
-    "No node of this network runs here. For a trial, run attestry install besu, and then attestry network up. " +
-    "For real machines, write what runs them (attestry network files), and add to your " +
-    `nodes in ${networkPathsOf(path).planFile} where this machine reaches their JSON-RPC, such as rpc: http://127.0.0.1:8545.`;
-  return new AttestryError("USAGE", message, hasRemoteNodes(plan) ? {} : createInstallHintOptions("besu"));
-}
+const noAddressError = (network: NetworkFolder): AttestryError =>
+  noLocalNodesError(network, "besu", "http://127.0.0.1:8545");
 
 /** @param excludedMember a member whose account is not to be used */
 async function openAccessViaAnyNode(network: EvmNetwork, member?: string, excludedMember?: string): Promise<EvmAccess> {
@@ -56,14 +51,14 @@ export async function start(folder: NetworkFolder): Promise<StartedNetwork> {
     network.plan,
     nodes.map(({ url }) => url),
   ).catch((cause: unknown) => {
-    if (!hasRemoteNodes(network.plan)) throw cause;
+    if (isLocalTrial(network)) throw cause;
     const reason = cause instanceof Error ? cause.message : "no answer";
     const message = `${reason} The nodes of this network do not start here: attestry network files writes what runs them.`;
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { cause });
   });
   const contract = await ensureContract(network, nodes[0]?.url ?? "");
   if (
-    hasRemoteNodes(network.plan) &&
+    !isLocalTrial(network) &&
     (await createRpcClient(nodes[0]?.url ?? "").call("eth_getCode", [contract, "latest"])) === "0x"
   ) {
     const message = `This chain has no contract at ${contract}. If contract.json in ${network.path} is left from a trial, delete it and run this again.`;
@@ -117,7 +112,7 @@ export async function observe(folder: NetworkFolder, node: PlannedNode & { membe
   const nodes = await listLocalAddresses(network);
   const localNode = nodes.find(({ name }) => name === node.name);
   if (localNode !== undefined) return observeNode(network.plan, localNode.url);
-  if (!hasRemoteNodes(network.plan) && existsSync(networkPathsOf(folder.path).keysFolder(node.member)))
+  if (isLocalTrial(network) && existsSync(networkPathsOf(folder.path).keysFolder(node.member)))
     return observeProcess(folder, node);
   const { nodes: cards } = await readCard(folder.path, node.member);
   const validator = cards.find(({ name }) => name === node.name)?.validator ?? "";

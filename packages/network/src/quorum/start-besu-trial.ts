@@ -6,8 +6,7 @@ import { looseObject, recordSchemaOf, v } from "@attestry/core/internal/schema";
 import { type EvmNetwork, evmPathsOf, listLocalNodes, readKnownPeers } from "../evm/evm-network.ts";
 import { findPorts } from "../free-ports.ts";
 import { createInstallHintOptions, findEarlierBesu, findInstalledBesu } from "../install/install-program.ts";
-import { findJson, networkPathsOf, writeFileAtomic, writeJson } from "../network-folder.ts";
-import { hasRemoteNodes } from "../network-plan.ts";
+import { findJson, isLocalTrial, networkPathsOf, writeFileAtomic, writeJson } from "../network-folder.ts";
 import { awaitAllStarts, findRunningProcess, startProcess } from "../node-process.ts";
 import { checkPorts, checkProgram } from "../preflight-checks.ts";
 import { listAllowedSenders } from "./allowed-senders.ts";
@@ -27,7 +26,7 @@ async function readPorts(folder: string): Promise<Record<string, BesuPorts>> {
  * The `formatEnode` URLs of the trial's nodes that this folder knows. Empty on real machines, where the plan has the hosts.
  */
 export async function listTrialPeers(network: EvmNetwork): Promise<string[]> {
-  if (hasRemoteNodes(network.plan)) return [];
+  if (!isLocalTrial(network)) return [];
   const ports = await readPorts(network.path);
   const localPeers = listLocalNodes(network).flatMap(({ node: { name, id } }) =>
     ports[name] ? [formatEnode(id, loopbackHost, ports[name].peers)] : [],
@@ -68,8 +67,8 @@ function findBesu(hasRun: boolean): TrialBesu | undefined {
  * @throws UNAVAILABLE_LEDGER
  */
 export async function startTrial(network: EvmNetwork): Promise<string | undefined> {
-  const { path, plan, genesis } = network;
-  if (hasRemoteNodes(plan)) return undefined;
+  const { path, genesis } = network;
+  if (!isLocalTrial(network)) return undefined;
   const savedPorts = await readPorts(path);
   const besu = findBesu(Object.keys(savedPorts).length > 0);
   if (besu === undefined) return undefined;
