@@ -27,6 +27,7 @@ import {
 } from "../node-process.ts";
 import { callIpc, createIpcCaller } from "./ipc.ts";
 import { formatKeystore, keystorePassword } from "./keystore.ts";
+import { startWithAllBlocks } from "./restore-blocks.ts";
 
 const execFileAsync = promisify(execFile);
 
@@ -95,10 +96,10 @@ export async function startGethNodes(
 ): Promise<ProcessRecord[]> {
   const processes = await awaitAllStarts(
     listLocalNodes(network).map(async ({ member, node }) => {
-      return (
-        (await findRunningProcess(networkPathsOf(network.path).nodeFolder(node.name))) ??
-        startNode(geth, { network, member, node })
-      );
+      const folder = networkPathsOf(network.path).nodeFolder(node.name);
+      const start = (): Promise<ProcessRecord> => startNode(geth, { network, member, node });
+      const runningRecord = await findRunningProcess(folder);
+      return runningRecord ?? (geth.canSignBlocks ? startWithAllBlocks(geth.program, folder, start) : start());
     }),
   );
   await connectNodes(processes, remotePeers);
@@ -148,8 +149,9 @@ async function startNode(
     await writeFileAtomic(configPath, formatGethConfig(chainId, peerPort));
     const baseArguments = argumentsOf({ configPath, ipc, keyPath, httpPort });
     const signingArguments = ["--miner.etherbase", node.validator, "--miner.gasprice", "0", "--unlock", node.validator];
+    // By default, geth keeps recent state only in memory, and a power cut takes the chain back to the last clean stop.
     const extraArguments = canSignBlocks
-      ? [...signingArguments, "--password", passwordPath, "--allow-insecure-unlock"]
+      ? [...signingArguments, "--password", passwordPath, "--allow-insecure-unlock", "--gcmode", "archive"]
       : [];
     const record = await startProcess({
       ...options,
