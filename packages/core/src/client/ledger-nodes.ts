@@ -29,6 +29,12 @@ export interface LedgerNode {
     contract: string,
     slots: readonly Uint8Array[],
   ): Promise<{ readonly time: number; readonly words: readonly Uint8Array[] }>;
+  /**
+   * The age in seconds beyond which the node's newest block is stale: at least two minutes. Undefined if the chain makes
+   * blocks only on demand. Then, and without this method, the limit is that of a status proof.
+   * @throws UNAVAILABLE_LEDGER
+   */
+  readMaxBlockAge?(): Promise<number | undefined>;
 }
 
 export interface LedgerQueryResult {

@@ -10,6 +10,7 @@ import { anchorStorageSlot } from "../anchor/evm/check-evm-anchor.ts";
 import { judgeContent } from "../client/judge/judge-content.ts";
 import type { JudgedContent } from "../client/judge/judge-types.ts";
 import type { LedgerNode } from "../client/ledger-nodes.ts";
+import { describeLedgerAnswer } from "../client/report/describe-notes.ts";
 import {
   AttestryError,
   checkAnchor,
@@ -230,6 +231,24 @@ test("without the notary, a node tells whether a title is current", async () => 
     await ask(nodeWith(version, { blockHash: async () => new Uint8Array(32) })),
     "untrusted unknown unproven",
   );
+});
+
+test("a node that has had no block for too long does not put a title in force", async () => {
+  const { log, sources, version, nodeWith, judge } = await titleScene([0, 1, 2]);
+  const trust = await draftedTrust(sources, {}, log);
+  const now = time + 60;
+  const nodeOfAge = (ageSeconds: number, maxAgeSeconds: number | undefined, newestVersion = version): LedgerNode =>
+    nodeWith(newestVersion, { readMaxBlockAge: async () => maxAgeSeconds }, now - ageSeconds);
+  const ask = async (...nodes: LedgerNode[]) => Object.values((await judge(trust, nodes)).standing).join(" ");
+
+  assert.equal(await ask(nodeOfAge(120, 120)), "in_force");
+  assert.equal(await ask(nodeOfAge(121, 120)), "unknown stale");
+  assert.equal(await ask(nodeOfAge(1000, 1800)), "in_force");
+  assert.equal(await ask(nodeOfAge(3600, 120), nodeOfAge(5, 120)), "in_force");
+  assert.equal(await ask(nodeOfAge(3600, 120, version + 1)), "ended replaced");
+  assert.equal(await ask(nodeOfAge(3600, undefined)), "in_force", "a chain that makes blocks on demand");
+  assert.equal(await ask(nodeOfAge(90_000, undefined)), "unknown stale");
+  assert.match(describeLedgerAnswer(await judge(trust, [nodeOfAge(3600, 120)])).join(), /no new block since/);
 });
 
 test("a contract that the register has left, or that nothing names, does not make a title current", async () => {

@@ -9,6 +9,11 @@ const minStallSeconds = 120;
 const maxBlockPeriodSeconds = 3600;
 const pollIntervalMs = 500;
 
+/** The longest pause between blocks that is not yet a stall: two minutes, or three block periods. */
+export function maxPauseSecondsOf(blockPeriodSeconds: number): number {
+  return Math.max(minStallSeconds, 3 * Math.min(blockPeriodSeconds, maxBlockPeriodSeconds));
+}
+
 /**
  * Describes the stall, if there is one.
  * @param account the sender whose transactions may be waiting
@@ -24,7 +29,7 @@ export async function findStall(
   const ageSeconds = Date.now() / 1000 - timestamp;
   if (ageSeconds <= minStallSeconds) return undefined;
   const parent = await readBlock(rpc, blockSchema, toQuantity(Math.max(number - 1, 0)));
-  if (ageSeconds <= 3 * Math.min(timestamp - parent.timestamp, maxBlockPeriodSeconds)) return undefined;
+  if (ageSeconds <= maxPauseSecondsOf(timestamp - parent.timestamp)) return undefined;
   // A chain whose blocks are final at once needs no empty ones.
   if (finality === 0 || (await readFinalBlock(rpc, finality)) === number) {
     const countTransactions = (block: string) => callRpc(rpc, countSchema, "eth_getTransactionCount", account, block);

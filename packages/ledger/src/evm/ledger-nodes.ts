@@ -3,6 +3,7 @@
 import { decodeHex, encodeHex } from "@attestry/core";
 import type { LedgerNode } from "@attestry/core/client";
 import { v } from "@attestry/core/internal/schema";
+import { readMaxBlockAge } from "./max-block-age.ts";
 import { createRpcClient, toQuantity } from "./rpc-client.ts";
 import { callRpc, countSchema } from "./rpc-results.ts";
 
@@ -28,6 +29,7 @@ function openLedgerNode(url: string): LedgerNode {
       const block = await rpc.call("eth_getBlockByNumber", [toQuantity(number), false]);
       return v.is(blockHashSchema, block) ? decodeHex(block.hash.slice(2)) : undefined;
     },
+    readMaxBlockAge: () => readMaxBlockAge(rpc),
     async readStorage(contract, slots) {
       const { number, timestamp: time } = await callRpc(
         rpc,

@@ -37,11 +37,11 @@ export async function askLedgers(
   bytes: Uint8Array,
   proof: ProofFile,
   { trust, namedOrigins, warnings: earlierWarnings }: GatheredTrust,
-  { ledgers: nodes = [], cache }: JudgeContext,
+  { ledgers: nodes = [], cache, now = Math.floor(Date.now() / 1000) }: JudgeContext,
 ): Promise<GatheredTrust> {
   const checks = proof.evidence.history === undefined ? [] : (await verify({ proof: bytes, trust, cache })).checks;
   const facts = checks.find(({ name, status }) => name === "register" && status === "pass")?.facts;
-  const record = v.is(recordFactsSchema, facts) ? await askAboutRecord(nodes, facts, trust) : undefined;
+  const record = v.is(recordFactsSchema, facts) ? await askAboutRecord(nodes, facts, trust, now) : undefined;
   const hasOnlyRecord = record !== undefined && anchorsOf(proof).length === 0;
   const anchors = hasOnlyRecord ? { ledgers: [], warnings: [] } : await queryLedgers(nodes, proof);
   const warnings = [...new Set([...anchors.warnings, ...(record?.warnings ?? [])])];
@@ -63,13 +63,18 @@ function withAnswer(result: JudgeResult, ledgerAnswer: LedgerAnswer): JudgeResul
   return downgrade(answered, "superseded", "It was right when it was issued, and is no longer current.");
 }
 
-async function askAboutRecord(nodes: readonly LedgerNode[], facts: RecordFacts, trust: Trust): Promise<RecordFindings> {
+async function askAboutRecord(
+  nodes: readonly LedgerNode[],
+  facts: RecordFacts,
+  trust: Trust,
+  now: number,
+): Promise<RecordFindings> {
   const doubt = findContractDoubt(facts, trust);
   if (doubt !== undefined) return { warnings: [`${doubt} So no node was asked whether the extract is current.`] };
   const findings: RecordFindings[] = [];
   for (const node of nodes)
     findings.push(
-      await askNode(node, facts).catch((error: unknown) => {
+      await askNode(node, facts, now).catch((error: unknown) => {
         if (!isAttestryError(error)) throw error;
         return { warnings: [`The ledger's node at ${node.host} could not be asked.`] };
       }),
@@ -97,7 +102,7 @@ function findContractDoubt(facts: RecordFacts, { registers = [] }: Trust): strin
   return "Nothing that is signed names the extract's contract, and neither does a trust file.";
 }
 
-async function askNode(node: LedgerNode, facts: RecordFacts): Promise<RecordFindings> {
+async function askNode(node: LedgerNode, facts: RecordFacts, now: number): Promise<RecordFindings> {
   const { chainId, contract, block, ledgerVersion } = facts;
   const name = `the node at ${node.host}`;
   const [nodeChainId, hash] = await Promise.all([node.chainId(), node.blockHash(block)]);
@@ -121,9 +126,16 @@ async function askNode(node: LedgerNode, facts: RecordFacts): Promise<RecordFind
   const [head, nextHead] = words;
   if (head === undefined || nextHead === undefined || encodeHex(head) !== facts.head)
     return { ledger, warnings: [`The newest block of ${name} lacks this version of the record.`] };
-  return {
-    ledger,
-    answer: { host: node.host, asOf: time, isCurrent: nextHead.every((byte) => byte === 0) },
-    warnings: [],
-  };
+  const isCurrent = nextHead.every((byte) => byte === 0);
+  const isStale = isCurrent && (await isStaleAt(node, now - time));
+  return { ledger, answer: { host: node.host, asOf: time, isCurrent, ...(isStale && { isStale }) }, warnings: [] };
+}
+
+/** No chain has a lower limit, so the node is asked for its limit only if its newest block is older. */
+const minStaleAgeSeconds = 120;
+
+async function isStaleAt(node: LedgerNode, blockAgeSeconds: number): Promise<boolean> {
+  if (blockAgeSeconds <= minStaleAgeSeconds) return false;
+  const maxAgeSeconds = await node.readMaxBlockAge?.();
+  return maxAgeSeconds !== undefined && blockAgeSeconds > maxAgeSeconds;
 }

@@ -232,6 +232,8 @@ export interface LedgerAnswer {
   readonly asOf: number;
   /** Whether the register's contract has no later version of the record. */
   readonly isCurrent: boolean;
+  /** The node should have had newer blocks by now, so `isCurrent` says nothing about today. */
+  readonly isStale?: true;
 }
 
 export type RecordAnswer = Omit<RecordStanding, "record"> &

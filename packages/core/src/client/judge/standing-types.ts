@@ -29,7 +29,7 @@ export interface Ending {
  * - `unvouched`: its log's keys are known only from the proof itself
  * - `other_notary`: its log is pinned, but the notary that the user named has shown other keys
  * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
- * - `stale`: the status proof or the mirror is too old
+ * - `stale`: the status proof, the mirror or the newest block of a ledger's node is too old
  * - `register`: the register could not say what has become of its record
  * - `review`: the office's own system differs from its record, and an officer has yet to decide
  * - `later_instruments`: it is on record, and only a reader of the instruments that refer to it can tell

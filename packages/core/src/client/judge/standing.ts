@@ -206,13 +206,13 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
   const isAnswered = ({ checks }: Report): boolean =>
     checks.some(({ name, status }) => name === "later" && status === "pass");
   // If the ledger had a later version, the verdict would be `superseded`. So a ledger's answer here means "current".
-  const currentAsOf = Math.max(report.currentAsOf ?? 0, ledgerAnswer?.asOf ?? 0);
+  const currentTimes = [report.currentAsOf, ledgerAnswer?.isStale ? undefined : ledgerAnswer?.asOf];
   const doubts: UnknownCause[] = report.vouchedBy?.signer === "nobody" ? ["unvouched"] : [];
   if ([report, report.source ?? report].every(isAnswered)) {
     if (mirrorAsOf !== undefined && !isFresh(mirrorAsOf)) doubts.push("stale");
-  } else if (currentAsOf === 0 || !isFresh(currentAsOf)) {
+  } else if (!currentTimes.some((time) => time !== undefined && isFresh(time))) {
     if (contact !== "not_asked") doubts.push("unanswered");
-    else doubts.push(currentAsOf === 0 ? "not_asked" : "stale");
+    else doubts.push(report.currentAsOf === undefined && ledgerAnswer === undefined ? "not_asked" : "stale");
   }
   if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
   if (result.isOfOtherNotary) doubts.push("other_notary");

@@ -29,8 +29,12 @@ export function describeUnchecked(result: JudgeResult): string[] {
 /** Empty unless a node has answered for an extract's record. */
 export function describeLedgerAnswer({ ledgerAnswer, contact }: JudgeResult): string[] {
   if (ledgerAnswer === undefined) return [];
-  const { host, asOf, isCurrent } = ledgerAnswer;
+  const { host, asOf, isCurrent, isStale } = ledgerAnswer;
   if (!isCurrent) return [`The ledger's node at ${host} has a later version of its record.`];
+  if (isStale)
+    return [
+      `The ledger's node at ${host} has had no new block since ${formatIsoTime(asOf)}, so it may have missed a later version of its record. Ask another node, or check this machine's clock.`,
+    ];
   const answer = `The ledger's node at ${host} has no later version of its record, as of ${formatIsoTime(asOf)}.`;
   if (contact === "reached") return [answer];
   return [answer, "Only the notary could tell whether this document was revoked, or another was recorded elsewhere."];
