@@ -19,7 +19,7 @@ import {
 } from "./membership-requests.ts";
 import { type NetworkFolder, networkPathsOf, writeJson, writePlan } from "./network-folder.ts";
 import type { Ballot, JsonFields } from "./network-kind.ts";
-import { loadNetworkFolder } from "./network-operations.ts";
+import { loadNetworkFolder, loadNetworkToQuery } from "./network-operations.ts";
 import {
   buildMember,
   findMember,
@@ -144,7 +144,7 @@ export interface VoteOutcome extends Omit<Ballot, "signaturesToCarry"> {
  * @throws USAGE, USAGE_FILE, CONFLICT_INCOMPLETE while its nodes are not connected, UNAVAILABLE_LEDGER
  */
 export async function acceptMember(path: string, file: string, fingerprint?: string): Promise<VoteOutcome> {
-  const network = await loadNetworkFolder(path);
+  const network = await loadNetworkToQuery(path);
   const request = await readMembershipRequest(file);
   const { member, fields, carriedSignatures } = request;
   const normalize = (text: string): string => text.toLowerCase().replace(/[\s:-]/g, "");
@@ -190,7 +190,7 @@ function applyMemberRequest(plan: NetworkPlan, member: PlanMember, isSigned: boo
  * @throws USAGE if there is none of that name, UNAVAILABLE_LEDGER
  */
 export async function removeMember(path: string, name: string, file?: string): Promise<VoteOutcome> {
-  const network = await loadNetworkFolder(path);
+  const network = await loadNetworkToQuery(path);
   const { plan } = network;
   findMember(plan, name);
   if (plan.members.length === 1)

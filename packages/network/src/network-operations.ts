@@ -18,7 +18,7 @@ import type {
   ProgramOptions,
   StartedNetwork,
 } from "./network-kind.ts";
-import type { NetworkPlan } from "./network-plan.ts";
+import { type NetworkPlan, nodesOf } from "./network-plan.ts";
 import { stopProcess } from "./node-process.ts";
 import { checkClock, checkDisk } from "./preflight-checks.ts";
 import { parsePlan } from "./read-plan.ts";
@@ -41,11 +41,31 @@ export async function loadNetworkFolder(path: string): Promise<NetworkFolder> {
 }
 
 /**
+ * Loads a network for a command that asks each node in turn, and would take one node's answer for that of two.
+ * @throws NOT_FOUND, USAGE_FILE also if two nodes have the same `rpc`
+ */
+export async function loadNetworkToQuery(path: string): Promise<NetworkFolder> {
+  const network = await loadNetworkFolder(path);
+  const nodeByAddress = new Map<string, string>();
+  for (const { name, rpc } of nodesOf(network.plan)) {
+    if (rpc === undefined) continue;
+    const address = new URL(rpc).href.replace("//localhost:", "//127.0.0.1:");
+    const otherNode = nodeByAddress.get(address);
+    if (otherNode !== undefined) {
+      const message = `${networkPathsOf(path).planFile}: ${otherNode} and ${name} have the same rpc. Give each node its own address, such as a tunnel on another local port.`;
+      throw new AttestryError("USAGE_FILE", message);
+    }
+    nodeByAddress.set(address, name);
+  }
+  return network;
+}
+
+/**
  * Starts the stopped nodes, and resolves when the network accepts anchors.
  * @throws UNAVAILABLE_LEDGER, NOT_FOUND, USAGE_FILE
  */
 export async function startNetwork(path: string): Promise<StartedNetwork> {
-  const network = await loadNetworkFolder(path);
+  const network = await loadNetworkToQuery(path);
   if (isLocalTrial(network)) await checkDisk(network);
   await checkClock(network);
   return kindForPlan(network.plan).start(network);

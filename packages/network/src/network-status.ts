@@ -5,7 +5,7 @@ import { isAttestryError } from "@attestry/core";
 import { kindForPlan } from "./kind-registry.ts";
 import { listNodeFolders, type NetworkFolder, networkPathsOf, nodeOfFolder } from "./network-folder.ts";
 import type { NodeObservation } from "./network-kind.ts";
-import { loadNetworkFolder } from "./network-operations.ts";
+import { loadNetworkToQuery } from "./network-operations.ts";
 import { findPlannedNode, nodesOf } from "./network-plan.ts";
 
 export interface NodeStatus {
@@ -33,7 +33,7 @@ export interface StatusOptions {
 
 /** A node is healthy if it follows the chain, and its member's anchors become final. @throws NOT_FOUND, USAGE_FILE */
 export async function readStatus(path: string, options: StatusOptions = {}): Promise<NodeStatus[]> {
-  const network = await loadNetworkFolder(path);
+  const network = await loadNetworkToQuery(path);
   const { findAnchoringProblem } = kindForPlan(network.plan);
   const nodes = await Promise.all(
     (await readNodeStatuses(path)).map(async (node) => {
@@ -82,7 +82,7 @@ async function testAnchoring(
  * @throws NOT_FOUND, USAGE_FILE
  */
 export async function readNodeStatuses(path: string): Promise<NodeStatus[]> {
-  const network = await loadNetworkFolder(path);
+  const network = await loadNetworkToQuery(path);
   const kind = kindForPlan(network.plan);
   const nodes = nodesOf(network.plan);
   const observations = await Promise.all(nodes.map((node) => kind.observe(network, node)));
