@@ -169,7 +169,7 @@ function formatStatusLines(status: NotaryStatus, output: Output): [string, strin
     ]),
     ...(anchoring?.places ?? []).map((target): [string, string] => [
       target.kind === "ledger" ? "ledger" : "stamps",
-      `${statusSymbol(target.problem === undefined)} ${sanitize(describeAnchorTarget(target))}`,
+      `${statusSymbol(target.problem === undefined && isOpen(target))} ${sanitize(describeAnchorTarget(target))}`,
     ]),
     ...(anchoring?.places ?? [])
       .flatMap((target) => findBuiltInChain(target) ?? [])
@@ -191,17 +191,13 @@ function describeWitnessProblem({ healthy, code = "" }: WitnessSummary): string 
   return `. Its last cosignature failed (${sanitize(code)})`;
 }
 
-function describeAnchorTarget({
-  name,
-  about,
-  submitted,
-  included,
-  final,
-  lost,
-  finalSize,
-  finalTime,
-  problem,
-}: AnchorTargetSummary): string {
+/** Until the notary has opened a ledger, it has no details of the ledger, and has not counted its anchors. */
+const isOpen = ({ about }: AnchorTargetSummary): boolean => about === undefined || Object.keys(about).length > 0;
+
+function describeAnchorTarget(target: AnchorTargetSummary): string {
+  const { name, about, submitted, included, final, lost, finalSize, finalTime, problem } = target;
+  if (!isOpen(target)) return `${name}: not connected yet${problem === undefined ? "" : `. ${problem}`}`;
+
   // On Corda, `finalTime` is the end of the transaction's time window, which may still be in the future.
   const timeText = `${"bridge" in (about ?? {}) ? "no later than" : "as of"} ${finalTime}`;
   const coverage =
