@@ -49,12 +49,22 @@ const ceilingPollMs = 2000;
 
 /**
  * Sends a transaction without waiting. To wait for it, pass the result to `transact` as `previousTransaction`.
+ * That call also sends the transaction again if the node did not take it, as when a notary has just used the same nonce.
  * @throws as `sendTransaction`
  */
-export function sendWithoutWaiting(
+export async function sendWithoutWaiting(
   request: Omit<TransactionRequest, "previousTransaction" | "save">,
 ): Promise<SentTransaction> {
-  return sendTransaction({ ...request, save: async () => {} });
+  let signed: SentTransaction | undefined;
+  const save = async (sent: SentTransaction): Promise<void> => {
+    signed = sent;
+  };
+  try {
+    return await sendTransaction({ ...request, save });
+  } catch (error) {
+    if (signed === undefined || !hasCode("UNAVAILABLE_LEDGER")(error)) throw error;
+    return signed;
+  }
 }
 
 /** Sends a transaction to other nodes, which would otherwise receive it late or never. Their failures are ignored. */

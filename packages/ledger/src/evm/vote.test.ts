@@ -2,11 +2,12 @@ import assert from "node:assert/strict";
 import { after, test } from "node:test";
 import { rulesFor } from "../../../core/test-kit/register-stage.ts";
 import { eventually, fundedAccount, startChain } from "../../test-kit/chain.ts";
+import { startNodeProxy } from "../../test-kit/node-proxy.ts";
 import { connect } from "./connect-contract.ts";
 import { approveProposal, encodeProposal, proposeAction, readConsortium } from "./consortium.ts";
 import { deployContract } from "./deploy-contract.ts";
 import { deployRegister, openRegisterLedger } from "./register/evm-register.ts";
-import { sendWithoutWaiting } from "./transact.ts";
+import { sendWithoutWaiting, transact } from "./transact.ts";
 import { voteTogether } from "./vote.ts";
 
 const chain = await startChain(["--order", "fifo"]);
@@ -55,6 +56,34 @@ test("when another proposal is mined first, it gets none of our votes, and they 
   const { members, proposals } = await readConsortium(at);
   assert.deepEqual([members.length, proposals.map((one) => [one.action, one.approvals])], [5, [[other, 1]]]);
 });
+
+for (const [role, sharedAccount] of Object.entries({ proposal: a, approval: b })) {
+  test(`a vote is sent again if the member's notary has just used the nonce of its ${role}`, {
+    timeout: 120_000,
+  }, async (t) => {
+    await chain.control("evm_setAutomine", false);
+    const at = await deploy();
+    await chain.control("evm_setAutomine", true);
+    const { address } = sharedAccount;
+    const usedNonce = await chain.control("eth_getTransactionCount", address, "latest");
+    await transact({ ...at, account: sharedAccount, to: address, getCallData: async () => "0x" });
+    // The vote reads the account's two nonces as they were before the notary's transaction.
+    let earlyAnswers = 2;
+    const node = await startNodeProxy(t, url);
+    node.faultOf = (method, [account]) =>
+      method === "eth_getTransactionCount" && account === address && earlyAnswers-- > 0
+        ? { result: usedNonce }
+        : undefined;
+
+    const decision = await voteTogether(await connect({ url: node.url, chainId, contract: at.contract }), {
+      action,
+      accounts: [a, b, c],
+    });
+
+    assert.equal(decision.executed, true);
+    assert.deepEqual((await readConsortium(at)).proposals, []);
+  });
+}
 
 /** Three members vote before any of their votes is in a block. The second decides, and the third comes too late. */
 async function voteAtOnce(vote: (account: typeof a) => Promise<unknown>): Promise<void> {
