@@ -6,6 +6,7 @@
  * and partitions to 20 GB (Azure Cosmos DB service quotas): an object has at most about 14 GB.
  */
 import { AttestryError, encodeBase64 } from "@attestry/core";
+import { findProxyAgent } from "@attestry/platform/internal/process-proxy";
 import {
   checkIndex,
   checkObjectId,
@@ -57,8 +58,10 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
   });
 
   async function readItem<T extends object>(abortSignal: AbortSignal, objectId: string, id: string) {
-    // If the item is missing, the library returns no `resource` and does not throw.
-    return (await container.item(id, objectId).read<T>({ abortSignal })).resource;
+    // After any 404, the library returns no `resource` and does not throw.
+    const response = await container.item(id, objectId).read<T>({ abortSignal });
+    if (response.statusCode === 404) checkItemIsMissing(response);
+    return response.resource;
   }
 
   async function readIndices(abortSignal: AbortSignal, id: string): Promise<number[]> {
@@ -158,6 +161,10 @@ function createHttpClient(): Pipeline.HttpClient {
   const isConnectionReset = (error: unknown) => ["ECONNRESET", "EPIPE"].includes(failureOf(error).reason);
   return {
     async sendRequest(request) {
+      // Unlike Microsoft's other libraries, this one does not read HTTPS_PROXY.
+      const agent = await findProxyAgent(new URL(request.url));
+      if (agent !== undefined) request.agent = agent;
+
       try {
         return await client.sendRequest(request).catch((error) => {
           if (!isConnectionReset(error)) throw error;
@@ -246,7 +253,20 @@ async function trySend(expectedStatuses: readonly number[], request: Promise<unk
     await request;
     return true;
   } catch (error) {
-    if (expectedStatuses.includes(failureOf(error).status ?? 0)) return false;
+    const { status = 0 } = failureOf(error);
+    if (status === 404) checkItemIsMissing(error as Cosmos.ErrorResponse);
+    if (expectedStatuses.includes(status)) return false;
     throw error;
   }
+}
+
+/**
+ * A 404 with a substatus says nothing about the item ("HTTP status codes for Azure Cosmos DB").
+ * @throws UNAVAILABLE_STORAGE
+ */
+function checkItemIsMissing({ substatus = 0 }: { readonly substatus?: number | undefined }): void {
+  if (substatus === 0) return;
+  const hint =
+    substatus === 1002 ? "A replica is behind. Try again." : "Check that the database and the container exist.";
+  throw new AttestryError("UNAVAILABLE_STORAGE", `${service} refused (404, substatus ${substatus}). ${hint}`);
 }
