@@ -31,11 +31,12 @@ import {
   regionsOf,
 } from "./network-plan.ts";
 import { withPinnedBesu } from "./quorum/besu-versions.ts";
+import { assessPlan } from "./resilience.ts";
 
 export interface PlanOptions {
   readonly kind: string;
   readonly members: readonly string[];
-  /** The number of nodes of each member. */
+  /** The number of nodes of each member. Default: the fewest that survive a lost region and a dishonest node, or else one. */
   readonly nodes?: number | undefined;
   readonly regions?: readonly string[] | undefined;
   /** Each node's host is its name in this domain. */
@@ -50,9 +51,25 @@ export interface PlanOptions {
 
 const planLimits = { nodes: 50, regions: 10, members: 50 } as const;
 
-/** Assigns the nodes to the regions round-robin. @throws USAGE */
+/** @throws USAGE */
 export function createPlan(options: PlanOptions): NetworkPlan {
-  const { nodes = 1, domain } = options;
+  const plan = buildPlan(options, options.nodes ?? 1);
+  const regionCount = new Set(options.regions).size;
+  // With two regions, each would need most of the nodes.
+  if (options.nodes !== undefined || regionCount < 3) return plan;
+
+  const memberCount = plan.members.length;
+  for (let nodes = Math.ceil(regionCount / memberCount); nodes * memberCount <= planLimits.nodes; nodes++) {
+    const largerPlan = buildPlan(options, nodes);
+    const { survivesRegion, warning } = assessPlan(largerPlan);
+    if (survivesRegion === true && warning === undefined) return largerPlan;
+  }
+  return plan;
+}
+
+/** Assigns the nodes to the regions round-robin. @param nodes of each member @throws USAGE */
+function buildPlan(options: PlanOptions, nodes: number): NetworkPlan {
+  const { domain } = options;
   const regions = (options.regions ?? [localRegion]).map((name) => normalizeName(name, "region"));
   const names = options.members.map((name) => normalizeName(name, "member"));
   let placedCount = 0;

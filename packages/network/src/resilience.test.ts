@@ -6,6 +6,7 @@ import { assessPlan } from "./resilience.ts";
 const plan = (kind: string, nodes: number, regions: number) =>
   createPlan({
     kind,
+    nodes: 1,
     members: Array.from({ length: nodes }, (_, at) => `m${at}`),
     regions: Array.from({ length: regions }, (_, at) => `r${at}`),
   });

@@ -16,7 +16,7 @@ interface FileOptions {
 
 const joinFlags = {
   "--member <name>": required("your organization"),
-  "--nodes <n>": { help: "number of your nodes", defaultValue: "1" },
+  "--nodes <n>": "number of your nodes (default: one for each region)",
   "--region <names>": "the nodes' regions, comma-separated (default: on this machine)",
   "--host <names>": "the nodes' host names, comma-separated; not for trials on one machine",
   "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that their connections come from",
@@ -125,7 +125,7 @@ async function joinNetwork(
     invitation: resolve(invitation),
     path: resolve(dir),
     member: options.member,
-    nodes: parseWholeNumber(options.nodes ?? "1", "--nodes", 1, 50),
+    nodes: parseWholeNumber(options.nodes ?? String(options.region?.split(",").length ?? 1), "--nodes", 1, 50),
     region: options.region,
     hosts: options.host?.split(",").map((name) => name.trim()),
     outbound: options.outbound?.split(","),

@@ -17,7 +17,7 @@ test("on a terminal, new prompts for missing options, and prompts again after an
   const home = temporaryHome(t);
   const command = '"$PROGRAM" network new n --domain ledger.invalid --may-join Health';
   const env = { ...process.env, PROGRAM: join(import.meta.dirname, "../../bin/attestry") };
-  const input = ["hashgraph", "", "", "County Court, police", "2", "east, west", ""].join("\n");
+  const input = ["hashgraph", "", "", "County Court, police", "east, west", "2", ""].join("\n");
   const { status, stdout } = spawnSync("script", ["-qec", command, "/dev/null"], {
     cwd: home,
     env,

@@ -18,7 +18,7 @@ const flags = {
   "--consensus <how>": "for ethereum: authority (default), or stake with a Lodestar beacon chain",
   "--members <names>":
     "members whose keys are created here: your organization, or several for a trial, comma-separated",
-  "--nodes <n>": "nodes per member (default: 1)",
+  "--nodes <n>": "nodes per member (default: 1; with three or more regions, enough to survive the loss of one)",
   "--regions <names>": "comma-separated regions; nodes are spread evenly (default: on this machine)",
   "--domain <name>": "for real machines: each node is reached at NODE.DOMAIN",
   "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that the nodes' connections come from",
@@ -63,7 +63,7 @@ function toPlanOptions({
   kind = "",
   consensus,
   members = "",
-  nodes = "1",
+  nodes,
   regions,
   mayJoin,
   domain,
@@ -72,7 +72,7 @@ function toPlanOptions({
   return {
     kind,
     members: splitNames(members),
-    nodes: parseWholeNumber(nodes, "--nodes", 1, 50),
+    nodes: nodes === undefined ? undefined : parseWholeNumber(nodes, "--nodes", 1, 50),
     regions: regions === undefined ? undefined : splitNames(regions),
     mayJoin,
     domain,
@@ -84,8 +84,8 @@ function toPlanOptions({
 const questions = [
   ["kind", "Which kind: ethereum (a trial), quorum (Besu), fabric, or corda (a trial)?", "ethereum"],
   ["members", "Which organization is yours? For a trial, name several with commas.", ""],
-  ["nodes", "How many nodes per member?", "1"],
   ["regions", "In which regions (comma-separated)?", "local"],
+  ["nodes", "How many nodes per member?", undefined],
   ["mayJoin", "Who may be voted in later: anyone, nobody, or comma-separated names?", "anyone"],
 ] as const;
 
@@ -98,7 +98,8 @@ async function promptForMissing(cliOptions: Options, dir: string): Promise<Optio
   await checkEmpty(resolve(dir));
   return withPrompts(async (prompt) => {
     const options = { ...cliOptions };
-    for (const [name, question, defaultValue] of questions) {
+    for (const [name, question, fixedDefault] of questions) {
+      const defaultValue = fixedDefault ?? String(check(options).members[0]?.nodes.length);
       options[name] ??= await prompt(question, defaultValue, (answer) => check({ ...options, [name]: answer }));
     }
     return options;

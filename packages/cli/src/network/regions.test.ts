@@ -84,6 +84,9 @@ test("a newcomer is told to start its nodes here only in a trial", async (t) => 
   assert.match(onAzure, /attestry network files b --for azure/);
   assert.doesNotMatch(onAzure, /Start your nodes: attestry network up/);
   assert.match(await joinAs("c --member health --host ledger.invalid"), /attestry network files c --for compose/);
+
+  await joinAs(`d --member health --region ${regions}`);
+  assert.match(readFileSync(join(home, "d/network.yaml"), "utf8"), /health-3\s+region: usgovarizona/);
 });
 
 test("the portal's form gives each node of a plan with regions its own Compose project", async () => {
@@ -91,4 +94,23 @@ test("the portal's form gives each node of a plan with regions its own Compose p
   const archive = await createNetworkPlanner(undefined).create({ ...request, target: "compose" });
 
   assert.ok(gunzipSync(archive).includes("compose/court/court-1.ledger.internal/compose.yaml"));
+});
+
+test("without --nodes, a plan has the fewest nodes that survive the loss of a region", async (t) => {
+  const home = temporaryHome(t);
+  async function create(name: string, options: string): Promise<[number[], boolean | undefined]> {
+    const { plan, survivesRegion } = JSON.parse((await runIn(home, `network new ${name} ${options} --json`)).stdout);
+    return [plan.members.map(({ nodes }: { nodes: unknown[] }) => nodes.length), survivesRegion];
+  }
+
+  assert.deepEqual(await create("one", `--kind quorum --members a --regions ${regions}`), [[6], true]);
+  assert.deepEqual(await create("two", `--kind fabric --members a,b --regions ${regions}`), [[3, 3], true]);
+  assert.deepEqual(await create("three", `--kind ethereum --members a,b,c --regions ${regions}`), [[2, 2, 2], true]);
+  assert.deepEqual(await create("wide", "--kind quorum --members a --regions w,x,y,z"), [[4], true]);
+  assert.deepEqual(await create("chosen", `--kind quorum --members a --nodes 4 --regions ${regions}`), [[4], false]);
+
+  // No number of nodes would help these plans.
+  assert.deepEqual(await create("narrow", "--kind quorum --members a,b --regions x,y"), [[1, 1], false]);
+  assert.deepEqual(await create("corda", `--kind corda --members a,b,c --regions ${regions}`), [[1, 1, 1], false]);
+  assert.deepEqual(await create("trial", "--kind ethereum --members a,b,c"), [[1, 1, 1], undefined]);
 });
