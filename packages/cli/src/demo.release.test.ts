@@ -192,13 +192,14 @@ async function takeTour(t: TestContext, demo: TestDemo): Promise<void> {
   await seeOnScreen(page, "offline", /^Verified$/);
   assert.equal((await fetch(`${url}/v1/status`)).status, 503);
 
-  await take("network/plan", /^The network can lose 1 nodeIt also survives the loss of any region/);
+  await take("network/plan", /^The network can lose 2 nodesIt also survives the loss of any region/);
   await page.getByRole("combobox", { name: "Agencies" }).selectOption("4");
+  await page.getByRole("combobox", { name: "Regions" }).selectOption("2");
   assert.equal(await page.locator(".terminal[open]").count(), 0);
   await page.locator('#network [data-step="plan"] .terminal > summary').click();
   await page.locator("#network .terminal__commands").getByText("county,court,police,state").waitFor();
   await takeStepInPlace(page, "network/plan", /^The network can lose 1 nodeIt stops if its largest region fails/);
-  assert.equal(await page.locator(".region").count(), 3);
+  assert.equal(await page.locator(".region").count(), 2);
   await takeStepInPlace(page, "network/files", /^\d+ files written/);
   const lastStep = page.locator('#network [data-step="run"]');
   if (await hasGeth()) await take("network/run", /^4 nodes produced blocks/);

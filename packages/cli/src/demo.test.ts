@@ -72,7 +72,10 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
 
   await t.test("the failures that a network survives follow from the visitor's plan", async () => {
     assert.equal((await last("network/plan?members=4&regions=2")).survivesRegion, false);
-    assert.equal((await last("network/plan?members=5&regions=3")).survivesRegion, false, "the files run Besu");
+    assert.partialDeepStrictEqual(await last("network/plan?members=4&regions=3"), {
+      judgedFor: "besu",
+      survivesRegion: true,
+    });
     assert.equal((await last("network/plan")).survivesRegion, true, "the default plan");
     assert.ok((await last("network/files")).written.includes("police/mainTemplate.json"));
   });
