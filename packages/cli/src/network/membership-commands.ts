@@ -16,7 +16,7 @@ interface FileOptions {
 
 const joinFlags = {
   "--member <name>": required("your organization"),
-  "--nodes <n>": "number of your nodes (default: one for each region)",
+  "--nodes <n>": "number of your nodes (default: one for each host, or else for each region)",
   "--region <names>": "the nodes' regions, comma-separated (default: on this machine)",
   "--host <names>": "the nodes' host names, comma-separated; not for trials on one machine",
   "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that their connections come from",
@@ -121,13 +121,15 @@ async function joinNetwork(
   dir: string,
 ): Promise<ExitCode> {
   const requestPath = resolve(options.out ?? join(dir, "request.json"));
+  const hosts = options.host?.split(",").map((name) => name.trim());
+  const defaultNodeCount = hosts?.length ?? options.region?.split(",").length ?? 1;
   const fingerprint = await (await loadNetworkModule()).joinNetwork({
     invitation: resolve(invitation),
     path: resolve(dir),
     member: options.member,
-    nodes: parseWholeNumber(options.nodes ?? String(options.region?.split(",").length ?? 1), "--nodes", 1, 50),
+    nodes: parseWholeNumber(options.nodes ?? String(defaultNodeCount), "--nodes", 1, 50),
     region: options.region,
-    hosts: options.host?.split(",").map((name) => name.trim()),
+    hosts,
     outbound: options.outbound?.split(","),
     request: requestPath,
   });

@@ -87,6 +87,7 @@ test("a newcomer is told to start its nodes here only in a trial", async (t) => 
 
   await joinAs(`d --member health --region ${regions}`);
   assert.match(readFileSync(join(home, "d/network.yaml"), "utf8"), /health-3\s+region: usgovarizona/);
+  assert.match(await joinAs(`e --member health --region ${regions} --host ledger.invalid`), /--fingerprint/);
 });
 
 test("the portal's form gives each node of a plan with regions its own Compose project", async () => {
