@@ -93,12 +93,19 @@ export function configure(command: Command): void {
   setAction(filesCommand, writeFiles);
 }
 
+const placementWarning =
+  "This is only a trial: all nodes run on this machine. The plan's regions and hosts apply to attestry network files.";
+
 /** Prints the plan's warnings, since the plan may have changed after the network was created. */
 async function warnOfPlan(output: CommandContext["output"], dir: string, use: PlanUse): Promise<void> {
-  const { assessPlan, findBesuUpgradeAdvice, isLocalTrial, loadNetworkFolder } = await loadNetworkModule();
+  const { areTrialNodes, assessPlan, findBesuUpgradeAdvice, isLocalTrial, loadNetworkFolder, nodesOf } =
+    await loadNetworkModule();
   const network = await loadNetworkFolder(resolve(dir));
+  const runsHere = use === "trial" && isLocalTrial(network);
+  if (runsHere && !areTrialNodes(nodesOf(network.plan))) output.note(placementWarning);
+
   // A trial runs the installed program, whatever version the plan has.
-  const advice = use === "deployment" || !isLocalTrial(network) ? findBesuUpgradeAdvice(network) : undefined;
+  const advice = runsHere ? undefined : findBesuUpgradeAdvice(network);
   for (const warning of [assessPlan(network.plan, use).warning, advice])
     if (warning !== undefined) output.note(warning);
 }
@@ -204,22 +211,11 @@ async function upgradeNodes(
 const nextSteps: Readonly<Record<string, string>> = {
   azure: "each member deploys its mainTemplate.json, with the parameters that keys.sh prints.",
   compose:
-    "on one machine at a time: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups.",
-  kubernetes: "in each member's cluster: kubectl apply -f ledger.yaml.",
+    "on one machine at a time: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups. Start each project on one machine only.",
+  kubernetes:
+    "in each member's cluster: kubectl apply -f ledger.yaml. For a trial, apply every member's file in one namespace of one cluster.",
   systemd: "on one machine at a time, as root: sh install.sh.",
 };
-
-/** A second copy of a trial's nodes would sign a second chain with the same keys. */
-const nextTrialSteps: Readonly<Record<string, string>> = {
-  compose: "on one machine only: docker compose up --detach, and as root sh schedule.sh for daily backups.",
-  kubernetes: "in one namespace of one cluster: kubectl apply -f ledger.yaml, for each member's file.",
-};
-
-async function findNextStep(dir: string, target: string): Promise<string | undefined> {
-  const { areTrialNodes, loadNetworkFolder, nodesOf } = await loadNetworkModule();
-  const { plan } = await loadNetworkFolder(resolve(dir));
-  return (areTrialNodes(nodesOf(plan)) ? nextTrialSteps : nextSteps)[target];
-}
 
 async function writeFiles({ output }: CommandContext, options: FilesOptions, dir: string): Promise<ExitCode> {
   const { withNotary = false, dryRun = false } = options;
@@ -257,7 +253,7 @@ async function writeFiles({ output }: CommandContext, options: FilesOptions, dir
   }
   if (result.written.length > 0)
     output.note(
-      `Next, ${await findNextStep(dir, options.for)} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
+      `Next, ${nextSteps[options.for]} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
     );
   return 0;
 }

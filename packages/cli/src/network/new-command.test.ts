@@ -43,26 +43,8 @@ test("without a terminal, new names the options that it needs", async (t) => {
 
 test("`network new` says which regions got a node, and `network files` says how to use its output", async (t) => {
   const home = temporaryHome(t);
-  const made = await run(
-    [
-      "network",
-      "new",
-      "n",
-      "--kind",
-      "quorum",
-      "--members",
-      "a,b",
-      "--regions",
-      "x,y,z",
-      "--nodes",
-      "1",
-      "--domain",
-      "ledger.invalid",
-    ],
-    {
-      home,
-    },
-  );
+  const line = "network new n --kind quorum --members a,b --regions x,y,z --nodes 1 --domain ledger.invalid";
+  const made = await run(line.split(" "), { home });
   assert.match(made.stderr, /fewer nodes than regions: the plan has only x, y\./);
   const written = await run(["network", "files", "n", "--for", "compose", "--out", "out"], { home });
   assert.match(written.stderr, /docker compose up --detach, and as root sh schedule\.sh/);

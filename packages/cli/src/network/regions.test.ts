@@ -12,7 +12,7 @@ const regions = "usgovvirginia,usgovtexas,usgovarizona";
 /** Runs a command line with paths that hold no ledger's programs. A command that tries to start nodes names the variable. */
 function runIn(home: string, line: string): ReturnType<typeof run> {
   const none = join(home, "none");
-  const env = { ATTESTRY_BESU_HOME: none, ATTESTRY_FABRIC_HOME: none, ATTESTRY_CORDA: none };
+  const env = { ATTESTRY_BESU_HOME: none, ATTESTRY_FABRIC_HOME: none, ATTESTRY_CORDA: none, ATTESTRY_GETH: none };
   return run(line.split(" "), { home, env });
 }
 
@@ -32,8 +32,8 @@ test("the files of a trial are not said to be for several machines or clusters",
   const home = temporaryHome(t);
   await runIn(home, "network new n --kind quorum --members county,court");
 
-  assert.match((await runIn(home, "network files n --for compose --out c")).stderr, /Next, on one machine only/);
-  assert.match((await runIn(home, "network files n --for kubernetes --out k")).stderr, /Next, in one namespace/);
+  assert.match((await runIn(home, "network files n --for compose --out c")).stderr, /on one machine only/);
+  assert.match((await runIn(home, "network files n --for kubernetes --out k")).stderr, /in one namespace/);
 });
 
 for (const kind of ["ethereum", "quorum", "fabric", "corda"]) {
@@ -65,7 +65,18 @@ test("a trial with regions that an earlier version has started here still starts
   await runIn(home, `network new n --kind quorum --members county --nodes 3 --regions ${regions}`);
   mkdirSync(join(home, "n/nodes/county-1"), { recursive: true });
 
-  assert.match((await runIn(home, "network up n")).stderr, /ATTESTRY_BESU_HOME/);
+  assert.match((await runIn(home, "network up n")).stderr, /only a trial.*ATTESTRY_BESU_HOME/s);
+});
+
+test("network up says that geth ignores a plan's regions", async (t) => {
+  const home = temporaryHome(t);
+  await runIn(home, `network new a --kind ethereum --members county --regions ${regions}`);
+  await runIn(home, `network new b --kind ethereum --consensus stake --members county --regions ${regions}`);
+  await runIn(home, "network new c --kind ethereum --members county");
+
+  assert.match((await runIn(home, "network up a")).stderr, /only a trial/);
+  assert.match((await runIn(home, "network up b")).stderr, /only a trial/);
+  assert.doesNotMatch((await runIn(home, "network up c")).stderr, /only a trial/);
 });
 
 test("a newcomer is told to start its nodes here only in a trial", async (t) => {

@@ -28,7 +28,7 @@ import { type EvmAccess, openChainAccess } from "../evm/open-chain-access.ts";
 import type { ValidatorVoter } from "../evm/validator-voter.ts";
 import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { NetworkKind, NodeObservation, StartedNetwork } from "../network-kind.ts";
-import { areTrialNodes, nodesOf, type PlannedNode } from "../network-plan.ts";
+import { nodesOf, type PlannedNode } from "../network-plan.ts";
 import { findRunningProcess, type ProcessRecord, stopProcess } from "../node-process.ts";
 import { createCliqueVoter } from "./clique-voter.ts";
 import { checkGenesis, createCliqueGenesis } from "./ethereum-genesis.ts";
@@ -130,9 +130,6 @@ async function createVoters(network: EvmNetwork): Promise<ValidatorVoter[]> {
   return (await listLocalProcesses(network)).map(({ ipc }) => createCliqueVoter(ipc));
 }
 
-const placementWarning =
-  "This is not the planned network: these nodes all run here. The plan's regions and hosts apply to attestry network files, which writes a chain with other keys.";
-
 async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   const network = await loadEvmNetwork(folder);
   const nodes = listLocalNodes(network);
@@ -147,6 +144,6 @@ async function start(folder: NetworkFolder): Promise<StartedNetwork> {
   return {
     contract,
     nodes: nodes.map(({ node }, index) => ({ name: node.name, url: urls[index] ?? "" })),
-    warning: [gethWarningOf(geth), !areTrialNodes(nodesOf(network.plan)) && placementWarning].filter(Boolean).join(" "),
+    warning: gethWarningOf(geth),
   };
 }
