@@ -56,3 +56,10 @@ test("a plan of geth has geth's figures only while it runs as a trial", () => {
   const hosted = createPlan({ kind: "ethereum", members: ["a"], nodes: 5, domain: "ledger.invalid" });
   assert.partialDeepStrictEqual(assessPlan(hosted), { judgedFor: "besu", spareNodes: 1 });
 });
+
+test("a trial of geth is not judged by its regions, since no number of stake nodes survives one of three", () => {
+  const settings = { consensus: "stake" };
+  const spread = createPlan({ kind: "ethereum", members: ["a"], regions: ["x", "y", "z"], settings });
+  const { spareNodes, survivesRegion, warning } = assessPlan(spread, "trial");
+  assert.deepEqual([spareNodes, survivesRegion, warning], [1, undefined, undefined]);
+});

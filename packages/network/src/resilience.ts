@@ -2,7 +2,7 @@
 
 import { kindForPlan } from "./kind-registry.ts";
 import type { FaultTolerance } from "./network-kind.ts";
-import { areTrialNodes, type NetworkPlan, nodesOf, regionsOf } from "./network-plan.ts";
+import { areTrialNodes, localRegion, type NetworkPlan, nodesOf, regionsOf, withNodes } from "./network-plan.ts";
 
 const programByKind = { ethereum: "geth", quorum: "besu", fabric: "fabric", corda: "corda" } as const;
 
@@ -25,7 +25,10 @@ export interface Resilience {
  * @param use Default: a deployment if the plan names regions or hosts, which a trial does not have.
  */
 export function assessPlan(plan: NetworkPlan, use: PlanUse = defaultUseOf(plan)): Resilience {
-  if (plan.kind !== "ethereum" || use === "trial") return assessKind(plan);
+  if (plan.kind !== "ethereum") return assessKind(plan);
+  // A trial of geth runs on one machine, whatever regions its plan has.
+  if (use === "trial") return assessKind(withNodes(plan, (node) => ({ ...node, region: localRegion })));
+
   const { warning, ...figures } = assessKind({ ...plan, kind: "quorum" });
   return { ...figures, warning: warning && `On real machines this plan runs Besu. ${warning}` };
 }
