@@ -16,5 +16,5 @@ test("sound without a picture is not a camera's last picture", async () => {
   const record: Device["record"] = async (source) => void (await Array.fromAsync(source.chunks));
   const source = { chunks: chunks(), segment: { unit: "seconds", size: 2000 } } as const;
   await watch.watch({ record } as Device).record(source, new AbortController().signal);
-  assert.equal(watch.read(elapsedMs).silentFor, 40);
+  assert.equal(watch.read().silentFor, 40);
 });

@@ -3,6 +3,7 @@
  * not count.
  */
 import type { Device } from "../device.ts";
+import type { DeviceStatus } from "../device-stats.ts";
 import type { SourceChunk } from "../segmenter.ts";
 import type { Staleness, WatchedChunk } from "../sources/staleness.ts";
 
@@ -34,8 +35,8 @@ export interface InputWatch {
   watch(device: Device): Device;
   /** Notes that the input has ended although nobody stopped the recorder. */
   end(): void;
-  /** @param signedAtMs when the device last signed a segment */
-  read(signedAtMs: number | undefined): InputProgress;
+  /** @param status of the device. Without it, whatever has arrived counts as signed */
+  read(status?: Pick<DeviceStatus, "signedAtMs">): InputProgress;
 }
 
 const maxPictureSilenceMs = 30_000;
@@ -85,7 +86,7 @@ export function createInputWatch(
     end() {
       ending = arrivedAt === undefined || elapsed() - startedAt >= maxShiftMs ? "failed" : "finished";
     },
-    read(signedAtMs = startedAt) {
+    read({ signedAtMs = startedAt } = { signedAtMs: elapsed() }) {
       const maxSilence = Math.ceil((maxSilenceMs ?? Math.max(defaultSilenceMs(), 2 * paceMs)) / 1000);
       const secondsSince = (timeMs: number): number => Math.floor((elapsed() - timeMs) / 1000);
       const quietFor = secondsSince(arrivedAt ?? startedAt);

@@ -169,8 +169,9 @@ function measureDisk(folder: string): RecorderHealth["disk"] {
 }
 
 function healthOf({ name, trouble, errorPages, files, device, input: inputWatch }: RunningSource): SourceHealth {
-  const { segments, bytes, gaps, lastSegment, signedAtMs, waiting, waitedFor, receiptLatencies } = device.status();
-  const input = inputWatch?.read(signedAtMs);
+  const status = device.status();
+  const { segments, bytes, gaps, lastSegment, waiting, waitedFor, receiptLatencies } = status;
+  const input = inputWatch?.read(status);
   const sorted = receiptLatencies.toSorted((a, b) => a - b);
   return {
     name,

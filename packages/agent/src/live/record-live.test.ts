@@ -211,14 +211,7 @@ test("a message is acknowledged once it is written, and is neither lost nor repe
   const stop = new AbortController();
   const stored = JSON.stringify({ time: "before a crash", topic: "bus", text: "old", packet: 1 });
   const subscription = parseMqttAddress("mqtt://127.0.0.1/bus") as MqttSubscription;
-  const chunks = readMqttMessages(library, subscription, {
-    device: "cam",
-    memoryPath: "unused",
-    storedLines: [stored],
-    stop: stop.signal,
-    onError() {},
-    onOtherTopic() {},
-  });
+  const chunks = readMqttMessages(library, subscription, "cam", stop.signal, () => {}, [stored]);
   const recording = device.record({ chunks, segment }, stop.signal);
   await connected;
   send(1, "old", true);

@@ -8,8 +8,9 @@ import type { Staleness } from "./staleness.ts";
 export interface FeedHistoryOptions {
   readonly url: string;
   /** Whether an answer that the feed gave before counts as new data, as for a sensor whose value is steady. */
-  readonly allowsRepeats: boolean;
-  readonly memoryPath: string;
+  readonly allowsRepeats?: boolean | undefined;
+  /** Where the answers are remembered from one run to the next. */
+  readonly memoryPath?: string | undefined;
 }
 
 /** Enough for a feed whose servers each hold another old answer. */

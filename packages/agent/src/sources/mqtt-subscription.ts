@@ -42,7 +42,7 @@ function identifierOf(topic: string): number {
 export async function subscribeOnlyTo(
   topic: string,
   client: Subscriber,
-  { hasIdentifiers, memoryPath }: { readonly hasIdentifiers: boolean; readonly memoryPath: string },
+  { hasIdentifiers, memoryPath }: { readonly hasIdentifiers: boolean; readonly memoryPath: string | undefined },
 ): Promise<void> {
   const earlierTopics = readSourceMemory(memoryPath, memorySchema)?.topics.filter((other) => other !== topic) ?? [];
   writeSourceMemory(memoryPath, { topics: [...earlierTopics, topic] });

@@ -62,25 +62,27 @@ const unsupportedVersionCodes = new Set<unknown>([1, 132]);
 /** How many stored messages are remembered. A broker sends only so many before it waits for an acknowledgement. */
 export const maxUnacknowledged = 100;
 
-export interface MqttReaderOptions {
-  /** Identifies the session at the broker; must be unique. */
-  readonly device: string;
-  /** Where the subscribed topics are remembered. */
-  readonly memoryPath: string;
-  /** The last lines of an interrupted run. The broker may have missed their acknowledgements. */
-  readonly storedLines: readonly string[];
-  readonly stop: AbortSignal;
-  /** Called with the reason for an outage, and with undefined on recovery. */
-  onError(reason: string | undefined): void;
+export interface TopicOptions {
+  /** Where the subscribed topics are remembered. Without that file, earlier topics stay subscribed. */
+  readonly memoryPath?: string | undefined;
   /** Called for each message that is left out because it does not match the configured topic. */
-  onOtherTopic(topic: string): void;
+  onOtherTopic?(topic: string): void;
 }
 
-/** Ends when `stop` aborts. */
+/**
+ * Ends when `stop` aborts.
+ * @param device identifies the session at the broker; must be unique
+ * @param onError called with the reason for an outage, and with undefined on recovery
+ * @param storedLines the last lines of an interrupted run. The broker may have missed their acknowledgements
+ */
 export async function* readMqttMessages(
   library: MqttLibrary,
   { broker, username, password, topic }: MqttSubscription,
-  { device, memoryPath, storedLines, stop, onError, onOtherTopic }: MqttReaderOptions,
+  device: string,
+  stop: AbortSignal,
+  onError: (reason: string | undefined) => void,
+  storedLines: readonly string[] = [],
+  { memoryPath, onOtherTopic }: TopicOptions = {},
 ): AsyncGenerator<WatchedChunk> {
   const queue: { readonly message: MqttMessage; readonly line: string; readonly delivery: Delivery }[] = [];
   const sorter = createMessageSorter(topic);
@@ -144,7 +146,7 @@ export async function* readMqttMessages(
 
       const { message, line, delivery } = next;
       const kind = message.dup && storedKeys.includes(keyOf(line)) ? "copy" : sorter.sort(message);
-      if (kind === "other topic") onOtherTopic(message.topic);
+      if (kind === "other topic") onOtherTopic?.(message.topic);
       // The broker sends a retained message at each connection, however long ago its sender stopped.
       const staleness = message.retain ? ({ reason: "retained" } as const) : undefined;
       if (kind === "wanted") yield { bytes: Buffer.from(`${line}\n`), delivery, staleness };

@@ -3,8 +3,9 @@ import { readFileSync } from "node:fs";
 import { tryParseJson, type v } from "@attestry/core/internal/schema";
 import { writeAtomicallySync } from "@attestry/files";
 
-/** Undefined if the file is missing, unreadable or damaged. */
-export function readSourceMemory<T>(path: string, schema: v.GenericSchema<unknown, T>): T | undefined {
+/** Undefined if there is no path, or if the file is missing, unreadable or damaged. */
+export function readSourceMemory<T>(path: string | undefined, schema: v.GenericSchema<unknown, T>): T | undefined {
+  if (path === undefined) return undefined;
   try {
     return tryParseJson(readFileSync(path, "utf8"), schema);
   } catch {
@@ -12,7 +13,8 @@ export function readSourceMemory<T>(path: string, schema: v.GenericSchema<unknow
   }
 }
 
-export function writeSourceMemory(path: string, value: object): void {
+export function writeSourceMemory(path: string | undefined, value: object): void {
+  if (path === undefined) return;
   try {
     writeAtomicallySync(path, `${JSON.stringify(value)}\n`, { folderMode: 0o700 });
   } catch {

@@ -43,8 +43,7 @@ async function recordMqtt(subscription: MqttSubscription, context: SourceContext
       );
     hasWarned = true;
   };
-  const options = { device: name, memoryPath, storedLines, stop, onError: onOutage, onOtherTopic };
-  const chunks = readMqttMessages(mqtt, subscription, options);
+  const chunks = readMqttMessages(mqtt, subscription, name, stop, onOutage, storedLines, { memoryPath, onOtherTopic });
   await device.record(
     { chunks, segment: segmentSize, maxDurationMs, extension: ".jsonl", contentType: "application/jsonl" },
     stop,
