@@ -31,6 +31,11 @@ test("a value that was queued before an upgrade does not hide the same value aft
   assert.deepEqual(await listWanted(t, ["old", "old", "a pause", "own"]), ["old", "old", "own"]);
 });
 
+test("a backlog of a steady value does not hide as many new messages with that value", async (t) => {
+  const recorded = await listWanted(t, ["old", "old", "old", "own", "own", "own"]);
+  assert.deepEqual(recorded, ["old", "old", "old", "own", "own"]); // the first "own" looks like a copy
+});
+
 test("two subscriptions without an identifier add no copies once the recorder's own has delivered", async (t) => {
   const published = ["old", "old", "own"] as const;
   assert.equal((await listWanted(t, ["own", "a pause", ...published, ...published])).length, 3);

@@ -55,52 +55,43 @@ export async function subscribeOnlyTo(
   writeSourceMemory(memoryPath, { topics: [topic] });
 }
 
-/** Equal messages that came back to back: copies of one message, or a value that was really published several times. */
-interface Series {
+interface WantedMessage {
   readonly message: PublishedMessage;
-  /** How many each subscription has delivered, by its identifier. */
-  readonly counts: Map<number, number>;
-  wantedCount: number;
-  lastAtMs: number;
+  readonly handledAtMs: number;
+  /** The identifiers of the subscriptions that have delivered it. */
+  readonly subscriptions: Set<number>;
 }
 
 /**
  * Another subscription's message may have been queued before this subscription was made. So a message on the topic is
- * left out only if it equals the one just before. It was published as often as one subscription delivers it.
+ * left out only if another subscription has just delivered an equal one. If one subscription delivers a value twice,
+ * the value was published twice.
  */
 export function createMessageSorter(topic: string): MessageSorter {
   const ownIdentifier = identifierOf(topic);
   let hasSeenOwn = false;
-  let lastSeries: Series | undefined;
+  let last: WantedMessage | undefined;
 
   function subscriptionOf({ properties }: PublishedMessage): number {
     const identifiers = [properties?.subscriptionIdentifier ?? noIdentifier].flat();
     return identifiers.includes(ownIdentifier) ? ownIdentifier : (identifiers[0] ?? noIdentifier);
   }
 
-  function seriesOf(message: PublishedMessage): Series {
-    const isRecent = performance.now() - (lastSeries?.lastAtMs ?? 0) < maxCopyDelayMs;
-    if (lastSeries !== undefined && isRecent && isSameContent(lastSeries.message, message)) return lastSeries;
-    return { message, counts: new Map(), wantedCount: 0, lastAtMs: 0 };
-  }
-
   function sort(message: PublishedMessage): MessageKind {
     const subscription = subscriptionOf(message);
     if (subscription !== ownIdentifier && !matchesTopic(topic, message.topic)) return "other topic";
+    if (last === undefined || performance.now() - last.handledAtMs >= maxCopyDelayMs) return "wanted";
+    if (!isSameContent(last.message, message)) return "wanted";
 
-    const { counts, wantedCount } = seriesOf(message);
-    // Version 0.6.0 may have left several subscriptions, none with an identifier. Their messages cannot be counted.
-    const earlierCount = subscription === noIdentifier && hasSeenOwn ? 0 : (counts.get(subscription) ?? 0);
-    return earlierCount < wantedCount ? "copy" : "wanted";
+    // Version 0.6.0 may have left several subscriptions, none with an identifier. They cannot be told apart.
+    if (subscription === noIdentifier && hasSeenOwn) return "copy";
+    return last.subscriptions.has(subscription) ? "wanted" : "copy";
   }
 
   function noteHandled(message: PublishedMessage): void {
-    const [kind, subscription, series] = [sort(message), subscriptionOf(message), seriesOf(message)];
-    if (kind === "wanted") series.wantedCount += 1;
-    series.counts.set(subscription, (series.counts.get(subscription) ?? 0) + 1);
-    series.lastAtMs = performance.now();
-
-    lastSeries = series;
+    const [kind, subscription] = [sort(message), subscriptionOf(message)];
+    if (kind === "wanted") last = { message, handledAtMs: performance.now(), subscriptions: new Set() };
+    if (kind !== "other topic") last?.subscriptions.add(subscription);
     hasSeenOwn ||= subscription === ownIdentifier;
   }
 
