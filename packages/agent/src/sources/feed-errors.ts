@@ -5,6 +5,8 @@ import { recordSchemaOf, tryParseJson, v } from "@attestry/core/internal/schema"
 const maxErrorBytes = 4096;
 const errorNames = /^(errors?|error_?(message|msg|description)|fault|exception)$/i;
 const statusNames = /^(status(_?code)?|code)$/i;
+/** Names under which an error may have a number or an object, such as `timestamp` and `requestId`. */
+const envelopeNames = /error|fault|exception|status|code|message|detail|meta|request|retry|time|date|^(id|ts)$/i;
 const noErrorTexts = /^(|0|ok|no|none|null|false|success|no error)$/i;
 
 /**
@@ -25,8 +27,13 @@ export function statesError(bytes: Uint8Array): boolean {
   if (!start.startsWith("{")) return /^<?(error|fault|exception)[\s:>]/i.test(start);
 
   const members = Object.entries(tryParseJson(start, recordSchemaOf(v.unknown())) ?? {});
-  const hasRows = members.some(([name, value]) => !errorNames.test(name) && Array.isArray(value) && value.length > 0);
-  return !hasRows && members.some(([name, value]) => isErrorMember(name, value));
+  if (members.some(([name, value]) => isDataMember(name, value))) return false;
+  return members.some(([name, value]) => isErrorMember(name, value));
+}
+
+/** A reading or a list of rows. A feed that has those works, even if it reports the fault of a pump. */
+function isDataMember(name: string, value: unknown): boolean {
+  return !envelopeNames.test(name) && (typeof value === "number" || hasMembers(value));
 }
 
 /** A number under the name `error` is no error: it may be the accuracy of a position. */
@@ -35,8 +42,11 @@ function isErrorMember(name: string, value: unknown): boolean {
   if (statusNames.test(name)) return /^(error|fail(ed|ure)?|[45]\d\d)$/i.test(String(value));
   if (!errorNames.test(name)) return false;
 
-  if (typeof value === "string") return !noErrorTexts.test(value);
-  return value === true || (value instanceof Object && Object.keys(value).length > 0);
+  return typeof value === "string" ? !noErrorTexts.test(value) : value === true || hasMembers(value);
+}
+
+function hasMembers(value: unknown): boolean {
+  return value instanceof Object && Object.keys(value).length > 0;
 }
 
 /** The first text after any white space, XML declaration and comments. */
