@@ -2,6 +2,7 @@
 import type { Content } from "@attestry/core";
 import {
   boundedReaderOf,
+  fragmentBoxTypes,
   ifReadable,
   maxBoxHeaderLength,
   packetLength,
@@ -16,8 +17,25 @@ type Container = "mp4" | "riff" | "matroska" | "transport stream";
 /** A QuickTime file may begin with any of these atoms. An MP4 file (ISO 14496-12 §4.3) begins with `ftyp`. */
 const firstBoxes: ReadonlySet<string> = new Set(["ftyp", "moov", "mdat", "wide"]);
 
+/** Boxes that may follow a video's index and samples. Other bytes there are taken for a camera's own trailer. */
+const laterBoxes: ReadonlySet<string> = new Set([
+  ...fragmentBoxTypes,
+  "moov",
+  "mdat",
+  "mfra",
+  "meta",
+  "udta",
+  "uuid",
+  "free",
+]);
+
+/** The length that a program writes if it cannot go back to the header, as when it writes to a pipe. */
+const unknownRiffLength = 0xffff_ffff;
+
+/** More than the uncompressed sound that follows a video's last picture. */
+const maxBlankBytes = 1024 * 1024;
 /** No compressed picture or sound ends with this many zeros. */
-const blankBytes = 512;
+const minBlankBytes = 512;
 
 const fourCcAt = (bytes: Uint8Array, offset: number): string =>
   String.fromCharCode(...bytes.subarray(offset, offset + 4));
@@ -56,8 +74,11 @@ export async function isTruncated(content: Content): Promise<boolean> {
   switch (containerOf(head)) {
     case "mp4":
       return areBoxesTruncated(content);
-    case "riff":
-      return head.length < 8 || 8 + new DataView(head.buffer, head.byteOffset).getUint32(4, true) > content.size;
+    case "riff": {
+      if (head.length < 8) return true;
+      const length = new DataView(head.buffer, head.byteOffset).getUint32(4, true);
+      return length !== unknownRiffLength && 8 + length > content.size;
+    }
     case "matroska":
       return matroskaSegmentEndOf(head) > content.size;
     case "transport stream": {
@@ -79,16 +100,17 @@ export async function isTruncated(content: Content): Promise<boolean> {
  */
 async function areBoxesTruncated(content: Content): Promise<boolean> {
   const types = new Set<string>();
+  const hasParts = (): boolean => types.has("mdat") && (types.has("moov") || types.has("meta"));
   for await (const { type, end } of readTopLevelBoxes(boundedReaderOf(content), 0)) {
-    if (Number.isFinite(end) && end > content.size) return true;
+    if (Number.isFinite(end) && end > content.size) return !hasParts() || laterBoxes.has(type);
     types.add(type);
   }
-  return !types.has("mdat") || !(types.has("moov") || types.has("meta"));
+  return !hasParts();
 }
 
 /**
  * Whether an MP4 file's last box has samples and ends with zeros. That is how a copy looks that was given its full
- * length first, and was not finished. Uncompressed silence looks the same.
+ * length first, and was not finished. Uncompressed silence is zeros too, so they must fill a tenth of the samples, or 1 MiB.
  */
 export async function endsWithBlankSamples(content: Content): Promise<boolean> {
   if (containerOf(await content.read(0, Math.min(content.size, 256))) !== "mp4") return false;
@@ -98,9 +120,9 @@ export async function endsWithBlankSamples(content: Content): Promise<boolean> {
   if (samples === undefined) return false;
 
   const end = Math.min(samples.end, content.size);
-  return (
-    end - samples.bodyOffset >= blankBytes && (await content.read(end - blankBytes, end)).every((byte) => byte === 0)
-  );
+  const length = end - samples.bodyOffset;
+  const blankBytes = Math.min(maxBlankBytes, Math.max(minBlankBytes, Math.floor(length / 10)));
+  return length >= blankBytes && (await content.read(end - blankBytes, end)).every((byte) => byte === 0);
 }
 
 /** The end of the element after the EBML header (RFC 8794 §4, §6); 0 where its size is unknown, as in a live stream. */

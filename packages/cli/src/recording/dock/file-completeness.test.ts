@@ -2,6 +2,7 @@ import assert from "node:assert/strict";
 import { utimesSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { encodeBox } from "../../../../core/src/media/boxes.ts";
 import { framesOf, videoOf } from "../../../../core/test-kit/video.ts";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { isFinished, readCompleteness } from "./file-completeness.ts";
@@ -33,6 +34,27 @@ for (const [name, bytes, stride] of formats) {
     assert.deepEqual(await seen(), ["whole", false, true, true, true]);
   });
 }
+
+const header = [encodeBox("ftyp"), encodeBox("moov")];
+const pictures = Buffer.alloc(100_000, 1);
+const movie = [...header, encodeBox("mdat", pictures)];
+
+for (const [title, parts, expected] of [
+  [
+    "a video that ends with uncompressed silence",
+    [...header, encodeBox("mdat", pictures, Buffer.alloc(4096))],
+    "whole",
+  ],
+  ["a video whose second half is blank", [...header, encodeBox("mdat", pictures, Buffer.alloc(100_000))], "cut"],
+  ["a video with a camera's trailer", [...movie, Buffer.from("GPS: 41.8781 N, 87.6298 W")], "whole"],
+  ["a video that ends inside a later box", [...movie, encodeBox("uuid", pictures).subarray(0, 100)], "cut"],
+  ["sound that was written to a pipe", [Buffer.from("RIFF\xff\xff\xff\xffWAVE", "latin1"), pictures], "whole"],
+] as const)
+  test(`${title} is ${expected}`, async (t) => {
+    const path = join(temporaryFolder(t), "copy");
+    writeFileSync(path, Buffer.concat(parts));
+    assert.equal(await readCompleteness(path), expected);
+  });
 
 test("a GPS log is not taken for a transport stream that is cut short", async (t) => {
   const path = join(temporaryFolder(t), "route.nmea");
