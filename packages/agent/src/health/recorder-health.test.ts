@@ -61,7 +61,7 @@ const inputCases: Readonly<Record<string, InputCase>> = {
   "pictures that are not signed": {
     steps: [header, picture, 20, picture, 20, picture],
     isUnsigned: true,
-    problem: /input arrives, but no segment was signed for 38 s/,
+    problem: /input arrives, but no segment was signed for 38 s\. If "segment" is in bytes/,
   },
   "a feed that changes twice an hour, after a restart": {
     source: "messages",

@@ -154,7 +154,8 @@ function describeSilence({
 }: InputProgress): string | undefined {
   if (ending !== undefined) return ending === "failed" ? "its input has ended" : undefined;
   if (silentFor <= maxSilence) return undefined;
-  if (cause === "unsigned") return `input arrives, but no segment was signed for ${formatDuration(silentFor)}`;
+  if (cause === "unsigned")
+    return `input arrives, but no segment was signed for ${formatDuration(silentFor)}. If "segment" is in bytes, make it smaller, or give it in seconds`;
   if (cause !== undefined) return `no new data has arrived for ${formatDuration(silentFor)}. ${silenceHints[cause]}`;
 
   const silence = `no ${kind} has arrived ${hasArrived ? "for" : "in its first"} ${formatDuration(silentFor)}`;
