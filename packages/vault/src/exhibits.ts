@@ -125,7 +125,7 @@ export function createExhibits(deps: ExhibitDeps): Exhibits {
       caseHolds: holds.filter((order) => !ownHolds.includes(order)),
       sourceId: filedIdsOf(mainObject, "with record")[0],
       redactedCopyIds: (await redactedCopiesOf(mainObject.id)).map(({ id }) => id),
-      disposalAt: isUnerased(mainObject) && !isPaper ? disposalApprovalOf(mainObject)?.notBefore : undefined,
+      disposalAt: isUnerased(mainObject) && !isPaper ? disposalTimeOf(mainObject) : undefined,
     };
   }
 
@@ -183,6 +183,12 @@ export function createExhibits(deps: ExhibitDeps): Exhibits {
       throw new AttestryError("NOT_FOUND", "The vault has no such object.");
     },
   };
+}
+
+/** When an approved disposal is due. Undefined also if the object's class has since been lengthened beyond that time. */
+export function disposalTimeOf(mainObject: ExhibitGroup["mainObject"]): number | undefined {
+  const notBefore = disposalApprovalOf(mainObject)?.notBefore;
+  return notBefore !== undefined && notBefore >= mainObject.retainUntil ? notBefore : undefined;
 }
 
 /** @throws POLICY_RETAINED */

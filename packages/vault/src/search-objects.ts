@@ -11,12 +11,12 @@ import {
   parseRecordingName,
 } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { disposalApprovalOf, disposalApprovalPrefix } from "@attestry/core/internal/orders";
+import { disposalApprovalPrefix } from "@attestry/core/internal/orders";
 import { normalizeCaseNumber } from "@attestry/notary/internal/access";
 import { defineMaxMisses } from "@attestry/platform/internal/system";
 import type { ObjectQuery } from "./catalogue/catalogue.ts";
 import type { CustodyOperations } from "./custody-actions.ts";
-import { type Exhibits, includesCase, isUnerased } from "./exhibits.ts";
+import { disposalTimeOf, type Exhibits, includesCase, isUnerased } from "./exhibits.ts";
 import type { FeedVehicles } from "./feed-vehicles.ts";
 import { dayPartNameOf, notesPartPrefix } from "./label-parts.ts";
 import type { LabelSearch } from "./object-labels.ts";
@@ -103,7 +103,7 @@ export function createObjectSearch(deps: ObjectSearchDeps): Vault["find"] {
       if (mainObject.id !== object.id)
         return disposal === undefined && (caseNumber !== undefined || !request.withoutParts);
       if (disposal === undefined) return true;
-      if (!isUnerased(mainObject) || disposalApprovalOf(mainObject) !== undefined)
+      if (!isUnerased(mainObject) || disposalTimeOf(mainObject) !== undefined)
         return disposal === "approved" && isUnerased(mainObject);
       return (
         disposal === "due" &&

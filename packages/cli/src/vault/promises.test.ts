@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isAttestryError } from "@attestry/core";
-import { createVaultClient, type VaultClient } from "@attestry/core/client";
+import { createVaultClient, type VaultClient, type VaultObject } from "@attestry/core/client";
 import fc from "fast-check";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
 import { randomContent, startVaultServer, type VaultServer } from "../../../server/test-kit/http/vault.ts";
@@ -146,7 +146,8 @@ async function store(world: World, recordClass: ModelClass, content = randomCont
 }
 
 async function fileInCase(world: World, file: ModelFile, modelCase: ModelCase): Promise<void> {
-  await world.office.vault.addCase(file.id, modelCase.number);
+  // Staff spell a number in several ways.
+  await world.office.vault.addCase(file.id, modelCase.number.toLowerCase().replace("-", " / "));
   file.cases.add(modelCase);
 }
 
@@ -285,6 +286,12 @@ const erasureEvents = [
     return `dispose of ${file.name}`;
   }),
 
+  defineFileEvent(1, {}, async (world, file) => {
+    await world.office.vault.stopDisposal(file.id, "a mistake");
+    Object.assign(file, { mayGo: false, approvedOn: undefined });
+    return `take back the disposal of ${file.name}`;
+  }),
+
   defineEvent(6, { waits: oneIn(2) }, async (world: World, { waits }) => {
     for (const modelCase of world.cases) await setOpen(world, modelCase, false);
     for (const file of storedFiles(world)) await approveDisposal(world, file);
@@ -305,11 +312,25 @@ const erasureEvents = [
   }),
 ];
 
+/** What staff read about a stored file is true. */
+function checkDescription(file: ModelFile, { holds, storedAt, retainUntil = storedAt, disposalAt }: VaultObject): void {
+  const orders = new Set([file, ...file.cases].flatMap((holder) => [...holder.holds]));
+  assert.deepEqual(new Set(holds), orders, `${file.name} is shown with other holds than it has`);
+
+  const shownDays = (Date.parse(retainUntil) - Date.parse(storedAt)) / (daySeconds * 1000);
+  assert.equal(shownDays, periodOf(file), `${file.name} is shown with another period than it has`);
+
+  if (disposalAt === undefined) return;
+  const isKept = findOrderOrCase(file) !== undefined || disposalAt < retainUntil;
+  assert.ok(!isKept, `${file.name} is kept, but its erasure is announced`);
+}
+
 async function checkPromises(world: World): Promise<void> {
   const { vault, today } = world.office;
   // A redacted copy is newer than its original, and may have been erased just before it.
   for (const file of storedFiles(world).reverse()) {
-    if ((await vault.object(file.id)).state === "erased") {
+    const object = await vault.object(file.id);
+    if (object.state === "erased") {
       assert.ok(file.mayGo, `${file.name} was erased, though nobody asked for that`);
       const protection = findProtection(world, file);
       assert.ok(protection === undefined, `${file.name} was erased, though ${protection}`);
@@ -317,6 +338,7 @@ async function checkPromises(world: World): Promise<void> {
       continue;
     }
 
+    checkDescription(file, object);
     if (!isFree(world, file)) file.approvedOn = undefined;
     assert.ok(today <= (file.approvedOn ?? today) + graceDays, `the approved disposal of ${file.name} did not happen`);
   }

@@ -64,6 +64,8 @@ test("a case's hold and a longer period each cancel an approved disposal, even i
   for (const id of [filed, moved]) assert.equal((await vault.object(id)).disposalAt, undefined);
 
   await vault.setRecordClass({ name: "general", retention: 730 * daySeconds });
+  assert.equal((await vault.object(unfiled)).disposalAt, undefined, "no page may announce the erasure");
+  for (const disposal of ["approved", "due"] as const) assert.deepEqual((await vault.find({ disposal })).objects, []);
   await vault.sweep();
   await vault.setRecordClass({ name: "general", retention: 0 });
   clock.aheadDays = 8;
