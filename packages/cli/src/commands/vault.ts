@@ -7,10 +7,17 @@ import { addClientOptions } from "../settings/administrator-token.ts";
 import { rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import type { Output } from "../terminal/output.ts";
 import { type FileCopyOptions, fileRedactedCopy } from "../vault/file-redacted-copy.ts";
-import { changeCase, changeCaseHold, listCases, parseNoteOptions, warnOfPartialHolds } from "../vault/vault-cases.ts";
+import { changeCase, changeHold, disposeRecords, listCases, parseNoteOptions } from "../vault/vault-cases.ts";
 import { changeClass, listClasses, rotateKeys, sweepVault } from "../vault/vault-maintenance.ts";
-import { connectVault, type VaultOptions } from "../vault/vault-options.ts";
-import { changeRecords, eraseRecord, exportRecord, listRecords, type RecordChange } from "../vault/vault-records.ts";
+import type { VaultOptions } from "../vault/vault-options.ts";
+import {
+  type ChangeTarget,
+  changeRecords,
+  eraseRecord,
+  exportRecord,
+  listRecords,
+  type RecordChange,
+} from "../vault/vault-records.ts";
 
 const recordHelp = "a file with the content, its proof, its SHA-256 hash, or an object's id";
 
@@ -80,16 +87,10 @@ function configureReading(command: Command): void {
   setAction<VaultOptions>(classesCommand, ({ output }, options) => listClasses(options, output));
 }
 
-type CaseChange = (options: VaultOptions, number: string, output: Output) => Promise<ExitCode>;
+type ChangeRunner = (options: VaultOptions, target: ChangeTarget, output: Output) => Promise<ExitCode>;
 
-/** A command that changes the named records, or a case. By default it changes each exhibit of the case. */
-function addChangeCommand(
-  command: Command,
-  name: string,
-  description: string,
-  change: RecordChange,
-  caseChange: CaseChange = (options, number, output) => changeRecords(options, { case: number }, change, output),
-): Command {
+/** A command that changes the named records, or a case. */
+function addChangeCommand(command: Command, name: string, description: string, run: ChangeRunner): Command {
   const subcommand = addCommonOptions(command.command(name).description(description)).argument("[what...]", recordHelp);
   subcommand.option("--case <number>", "in place of records: every exhibit of this case");
   setAction<VaultOptions>(subcommand, ({ output }, options, args) => {
@@ -97,12 +98,15 @@ function addChangeCommand(
     const { case: caseNumber } = options;
     if ((refs.length === 0) === (caseNumber === undefined))
       throw new AttestryError("USAGE", "Name either the records, or their case with --case.");
-    return caseNumber === undefined
-      ? changeRecords(options, refs, change, output)
-      : caseChange(options, caseNumber, output);
+    return run(options, caseNumber === undefined ? refs : { case: caseNumber }, output);
   });
   return subcommand;
 }
+
+const changeEach =
+  (change: RecordChange): ChangeRunner =>
+  (options, target, output) =>
+    changeRecords(options, target, change, output);
 
 const withOrder = (command: Command): Command => command.requiredOption("--order <text>", "the order's file number");
 const withPurpose = (command: Command): Command =>
@@ -110,9 +114,8 @@ const withPurpose = (command: Command): Command =>
 
 function configureChanges(command: Command): void {
   const addHoldCommand = (action: "hold" | "release", description: string): Command => {
-    const change: RecordChange = (vault, ref, { order, purpose }) => vault[action](ref, order, purpose);
-    const caseChange: CaseChange = (options, number, output) => changeCaseHold(options, number, action, output);
-    return withPurpose(withOrder(addChangeCommand(command, action, description, change, caseChange)));
+    const run: ChangeRunner = (options, target, output) => changeHold(options, target, action, output);
+    return withPurpose(withOrder(addChangeCommand(command, action, description, run)));
   };
   const holdCommand = addHoldCommand("hold", "Places a legal hold: the record cannot be erased until it is lifted.");
   addExamplesHelp(holdCommand, {
@@ -141,17 +144,11 @@ function configureChanges(command: Command): void {
   setAction<VaultOptions>(eraseCommand, ({ output }, options, ref) =>
     changeRecords(options, [ref as string], eraseRecord, output),
   );
-  const dispose: RecordChange = (vault, ref, { purpose, takeBack }) =>
-    vault[takeBack ? "stopDisposal" : "approveDisposal"](ref, purpose);
   const disposeCommand = addChangeCommand(
     command,
     "dispose",
     "Approves disposal: the server erases the record in seven days, unless a hold or an open case comes first.",
-    dispose,
-    async (options, number, output) => {
-      await warnOfPartialHolds(connectVault(options), number, output);
-      return changeRecords(options, { case: number }, dispose, output);
-    },
+    disposeRecords,
   );
   withPurpose(disposeCommand).option("--take-back", "cancel an approval");
   addExamplesHelp(disposeCommand, {
@@ -162,8 +159,9 @@ function configureChanges(command: Command): void {
     command,
     "reclassify",
     "Moves a record to another class, whose retention must not be shorter.",
-    (vault, ref, { class: recordClass, purpose }) =>
+    changeEach((vault, ref, { class: recordClass, purpose }) =>
       vault.reclassify(ref, recordClass, purpose).catch(rethrowRefusalAsUsageError(`--class ${recordClass}`)),
+    ),
   );
   withPurpose(reclassifyCommand).requiredOption("--class <name>", "the class (attestry vault classes)");
   addExamplesHelp(reclassifyCommand, {
@@ -239,7 +237,7 @@ function configureCases(command: Command): void {
     return { ...(await vault.object(ref)), ...(notes && { notes }) };
   };
   const description = "Sets the title, officer or notes of records. They are encrypted, and never in the log.";
-  const describeCommand = addNotesOptions(addChangeCommand(command, "describe", description, setNotes));
+  const describeCommand = addNotesOptions(addChangeCommand(command, "describe", description, changeEach(setNotes)));
   addExamplesHelp(describeCommand, {
     "attestry vault describe A.MP4 --officer 'R. Diaz'": "an empty text removes one",
   });

@@ -6,7 +6,7 @@ import type { ExitCode } from "../command.ts";
 import { checkText } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
-import { changeRecords, findAll, printRecord } from "./vault-records.ts";
+import { type ChangeTarget, changeRecords, findAll, printRecord, type RecordChange } from "./vault-records.ts";
 
 export async function listCases(options: VaultOptions, output: Output): Promise<ExitCode> {
   const vault = connectVault(options, "a token with the role reader");
@@ -40,16 +40,20 @@ export async function changeCase(options: VaultOptions, caseNumber: string, outp
 }
 
 /**
- * Holds or releases a whole case, and prints its exhibits. Versions up to 0.6.0 know only holds on single exhibits. So
+ * Holds or releases records, or a whole case. Versions up to 0.6.0 know only holds on single exhibits. So
  * such a server gets one hold for each exhibit, and an order that the case never had is released from each exhibit.
  */
-export async function changeCaseHold(
+export async function changeHold(
   options: VaultOptions,
-  number: string,
+  target: ChangeTarget,
   action: "hold" | "release",
   output: Output,
 ): Promise<ExitCode> {
   const { order, purpose } = options;
+  const changeEach = () => changeRecords(options, target, (vault, ref) => vault[action](ref, order, purpose), output);
+  if (!("case" in target)) return changeEach();
+
+  const number = target.case;
   checkText("--order", order);
   checkText("--purpose", purpose);
   checkText("--case", number);
@@ -59,13 +63,13 @@ export async function changeCaseHold(
     fallbackIf(hasCode("NOT_FOUND"), undefined),
   );
   if (changed === undefined) {
-    await changeRecords(options, { case: number }, (_vault, ref) => vault[action](ref, order, purpose), output);
+    await changeEach();
     if (action === "hold")
       output.note("This server is older than 0.7.0: exhibits that are filed later will not be held.");
     return 0;
   }
 
-  const exhibits = await findAll(vault, { case: number }, Number.POSITIVE_INFINITY);
+  const exhibits = await findAll(vault, target, Number.POSITIVE_INFINITY);
   for (const exhibit of exhibits) printRecord(exhibit, output);
   if (action === "hold") {
     output.note(sanitize(`Case ${changed.number} is held, with every exhibit that is filed in it later.`));
@@ -79,7 +83,23 @@ export async function changeCaseHold(
   return 0;
 }
 
-export async function warnOfPartialHolds(vault: VaultClient, number: string, output: Output): Promise<void> {
+/** Approves disposals or takes them back. An approval warns once of each case that an order holds only in part. */
+export function disposeRecords(options: VaultOptions, target: ChangeTarget, output: Output): Promise<ExitCode> {
+  const checkedNumbers = new Set<string>();
+  const dispose: RecordChange = async (vault, ref, { purpose, takeBack }) => {
+    if (takeBack) return vault.stopDisposal(ref, purpose);
+
+    const object = await vault.approveDisposal(ref, purpose);
+    for (const { number } of object.cases ?? []) {
+      if (!checkedNumbers.has(number)) await warnOfPartialHolds(vault, number, output);
+      checkedNumbers.add(number);
+    }
+    return object;
+  };
+  return changeRecords(options, target, dispose, output);
+}
+
+async function warnOfPartialHolds(vault: VaultClient, number: string, output: Output): Promise<void> {
   // A server before 0.7.0 refuses this search.
   const page = await vault
     .cases({ number, isPartlyHeld: true })

@@ -24,6 +24,9 @@ export type RecordChange = (
   options: VaultOptions,
 ) => Promise<VaultObject & { readonly notes?: Notes }>;
 
+/** Records as the user named them, or a case. */
+export type ChangeTarget = readonly string[] | { readonly case: string };
+
 export async function listRecords(options: VaultOptions, ref: string | undefined, output: Output): Promise<ExitCode> {
   const limit = parseWholeNumber(options.limit, "--limit", 1, 1_000_000);
   const vault = connectVault(options, "a token with the role reader");
@@ -118,7 +121,7 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
  */
 export async function changeRecords(
   options: VaultOptions,
-  target: readonly string[] | { readonly case: string },
+  target: ChangeTarget,
   change: RecordChange,
   output: Output,
 ): Promise<ExitCode> {

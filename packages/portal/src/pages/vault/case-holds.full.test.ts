@@ -23,7 +23,7 @@ test("a custodian finds a partly held case, holds and releases it, and is told o
 
   await page.getByRole("link", { name: "held only in part" }).click();
   await page.getByRole("link", { name: "42", exact: true }).click();
-  const warning = page.getByText("These orders hold single exhibits, and none that is filed later: order 7");
+  const warning = page.getByText("These orders hold single exhibits of case 42, but not the whole case: order 7");
   await warning.waitFor();
   await checkAccessibility(page);
   await screenshot(page, "vault-case-partly-held");
@@ -39,7 +39,11 @@ test("a custodian finds a partly held case, holds and releases it, and is told o
   await carryOut(page, "releaseCase", { Purpose: "settled" });
   await warning.waitFor();
 
+  await page.getByRole("checkbox", { name: /B\.MP4/ }).check();
+  await page.locator(".selection").locator(warning).waitFor();
+
   await page.goto(`${server.url}/vault/${later.id}`);
+  await warning.waitFor();
   const panel = page.locator("[data-act=erase]");
   await panel.locator("summary").click();
   await panel.getByLabel("Order").fill("order 9");

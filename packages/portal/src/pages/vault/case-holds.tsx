@@ -41,11 +41,18 @@ export function CaseHolds({ context, vaultCase: { number, holds = [] }, onChange
   );
 }
 
-function PartialHolds({ context, number }: { readonly context: VaultContext; readonly number: string }): VNode | null {
+/** Warns of the orders that hold single exhibits of the case. It needs the permission to hold in all cases. */
+export function PartialHolds({
+  context,
+  number,
+}: {
+  readonly context: VaultContext;
+  readonly number: string;
+}): VNode | null {
   const { vault, words } = context;
   const { value, problem } = useRemote(() => vault.cases({ number, isPartlyHeld: true }), number);
   if (problem) return <FailureAlert words={words} error={problem} />;
 
   const orders = value?.cases[0]?.partialHolds;
-  return orders ? <Alert tone="warning" text={words.cases.partlyHeldText(orders.join(", "))} /> : null;
+  return orders ? <Alert tone="warning" text={words.cases.partlyHeldText(number, orders.join(", "))} /> : null;
 }

@@ -7,6 +7,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../../parts/icons.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../use-remote.ts";
+import { PartialHolds } from "./case-holds.tsx";
 import { isForever, retentionStateOf } from "./retention-state.tsx";
 import { type VaultAction, VaultActionForm, type VaultActionName } from "./vault-action-form.tsx";
 import type { VaultContext } from "./vault-context.ts";
@@ -48,6 +49,10 @@ export function VaultActions({ context, objects, isSelection = false, onDone }: 
         </p>
       )}
       <div key={lastAction?.count}>
+        {context.hasGlobalPermission("object:hold") &&
+          listUnprotectedCases(objects).map((number) => (
+            <PartialHolds key={number} context={context} number={number} />
+          ))}
         {actions.map((action) => (
           <VaultActionForm
             key={action.name}
@@ -60,6 +65,12 @@ export function VaultActions({ context, objects, isSelection = false, onDone }: 
       </div>
     </section>
   );
+}
+
+/** The cases of those objects that no hold or open case keeps. An order on their other exhibits may be meant to cover them. */
+function listUnprotectedCases(objects: readonly VaultObject[]): string[] {
+  const unprotected = objects.filter((object) => !["held", "inCase"].includes(retentionStateOf(object)));
+  return [...new Set(unprotected.flatMap(({ cases = [] }) => cases.map(({ number }) => number)))];
 }
 
 const optionsOf = (values: readonly string[]) => [...new Set(values)].map((value) => [value, value] as const);

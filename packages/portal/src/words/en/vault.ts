@@ -175,8 +175,8 @@ export const words = {
     heldBy: (orders: string): string => `No exhibit can be erased, even if the case is closed. Held by: ${orders}`,
     partlyHeld: "Find cases that are held only in part",
     partlyHeldList: "In these cases, an order holds single exhibits, but not the whole case.",
-    partlyHeldText: (orders: string): string =>
-      `These orders hold single exhibits, and none that is filed later: ${orders}. If an order covers the whole case, hold the case.`,
+    partlyHeldText: (number: string, orders: string): string =>
+      `These orders hold single exhibits of case ${number}, but not the whole case: ${orders}. If an order covers the whole case, hold the case on its page.`,
     exhibits: "Exhibits",
     empty: "The case has no exhibits.",
     addMore: "Find records to select and file in this case",

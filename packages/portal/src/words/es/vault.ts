@@ -177,8 +177,8 @@ export const words: typeof en = {
     heldBy: (orders) => `Ninguna prueba se puede borrar, aunque el caso esté cerrado. Retenido por: ${orders}`,
     partlyHeld: "Buscar casos retenidos solo en parte",
     partlyHeldList: "En estos casos, una orden retiene pruebas sueltas, pero no el caso entero.",
-    partlyHeldText: (orders) =>
-      `Estas órdenes retienen pruebas sueltas, y ninguna que se asigne después: ${orders}. Si una orden abarca el caso entero, retenga el caso.`,
+    partlyHeldText: (number, orders) =>
+      `Estas órdenes retienen pruebas sueltas del caso ${number}, pero no el caso entero: ${orders}. Si una orden abarca el caso entero, retenga el caso en su página.`,
     exhibits: "Pruebas",
     empty: "El caso no tiene pruebas.",
     addMore: "Buscar documentos para seleccionarlos y asignarlos a este caso",

@@ -1,0 +1,37 @@
+// What the commands say about held cases, beyond promises.test.ts.
+import assert from "node:assert/strict";
+import { type TestContext, test } from "node:test";
+import { createVaultClient } from "@attestry/core/client";
+import { randomContent, startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { run, temporaryHome } from "../../test-kit/program.ts";
+
+async function startOffice(t: TestContext) {
+  const home = temporaryHome(t);
+  const server = await startVaultServer(t);
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  return {
+    home,
+    vault,
+    async storeInCase(subject: string, number: string): Promise<string> {
+      const { id } = await server.store(randomContent(10), { subject });
+      await vault.addCase(id, number);
+      return id;
+    },
+    async expectSuccess(...args: string[]): Promise<string> {
+      const env = { ATTESTRY_TOKEN: server.token };
+      const { code, stderr } = await run([...args, "--server", server.url], { home, env });
+      assert.equal(code, 0, stderr);
+      return stderr;
+    },
+  };
+}
+
+test("the disposal of named exhibits warns once that an order holds only a part of their case", async (t) => {
+  const { vault, storeInCase, expectSuccess } = await startOffice(t);
+  await vault.hold(await storeInCase("A", "42"), "order 7", "suit");
+  const laterIds = [await storeInCase("B", "42"), await storeInCase("C", "42")];
+  await vault.setCase("42", { isOpen: false });
+
+  const notes = await expectSuccess("vault", "dispose", ...laterIds, "--purpose", "schedule 4");
+  assert.equal(notes.match(/"order 7" holds single exhibits of case 42/g)?.length, 1, notes);
+});
