@@ -1,9 +1,13 @@
 // What the commands say about held cases, beyond promises.test.ts.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import { randomContent, startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
+
+const daySeconds = 86_400;
 
 async function startOffice(t: TestContext) {
   const home = temporaryHome(t);
@@ -34,4 +38,16 @@ test("the disposal of named exhibits warns once that an order holds only a part 
 
   const notes = await expectSuccess("vault", "dispose", ...laterIds, "--purpose", "schedule 4");
   assert.equal(notes.match(/"order 7" holds single exhibits of case 42/g)?.length, 1, notes);
+});
+
+test("an export describes a file with its case's hold and its lengthened period", async (t) => {
+  const { home, vault, storeInCase, expectSuccess } = await startOffice(t);
+  const id = await storeInCase("A", "42");
+  await vault.holdCase("42", "order 7", "suit");
+  await vault.setRecordClass({ name: "general", retention: 730 * daySeconds });
+
+  await expectSuccess("export", "out");
+  const about = JSON.parse(readFileSync(join(home, "out/vault/files", id.slice(-2), `${id}.about.json`), "utf8"));
+  assert.deepEqual(about.holds, ["order 7"]);
+  assert.equal(Date.parse(about.retainUntil) - Date.parse(about.storedAt), 730 * daySeconds * 1000);
 });

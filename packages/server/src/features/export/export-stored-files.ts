@@ -85,12 +85,13 @@ export async function addStoredObject(
   const { entry, label, exhibit, events, custody, proof, paper } = details;
   const recordClass = paper === undefined ? object.recordClass : undefined;
   const { holds, retainUntil } = exhibit.object;
+  const protection = state === "whole" && { holds, retainUntil: Math.max(retainUntil, object.retainUntil) };
   const partOf = exhibit.object.id === id ? undefined : exhibit.object.id;
   const cases = exhibit.cases.map(({ number }) => number);
   const { file, notes } = label ?? {};
   if (entry !== undefined) page.addStoredFile(entry, id);
   page.addJson(`${folderOf(id)}/${id}.about.json`, {
-    ...toObjectJson({ ...object, ...(paper && { retainUntil: storedAt }) }),
+    ...toObjectJson({ ...object, ...protection, ...(paper && { retainUntil: storedAt }) }),
     paper,
     file: entry?.path,
     label: label && { file, notes },
