@@ -8,6 +8,7 @@ import { addOptions, type OptionsOf, required } from "../option-table.ts";
 import { addAdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkText, readBytes, serverUrl } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
+import { paperCopiesNote } from "../vault/vault-records.ts";
 import { type CredentialOptions, discloseParts, makeCredential } from "./credential-commands.ts";
 import { exportTable, type RegisterExportOptions } from "./export-table.ts";
 import { addRecordCommand, addRegisterOptions, type RegisterOptions } from "./register-client.ts";
@@ -129,6 +130,7 @@ async function eraseValues(
   output.printJson({ ...result, order: orderHash });
   const countText = `${result.erased} ${paper === undefined ? "value" : "document"}${result.erased === 1 ? "" : "s"}`;
   output.line(`Erased ${countText} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`);
+  if (paper !== undefined) output.note(paperCopiesNote);
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;

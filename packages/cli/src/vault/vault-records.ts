@@ -188,11 +188,16 @@ export const eraseRecord: RecordChange = async (vault, ref, { order, purpose, ye
 
 const relationTexts = { same: "the same content", redacted: "a redacted copy", original: "the unredacted original" };
 
-function describeRemaining({ remaining }: VaultObject): string[] {
+/** A register's document is stored with a salt, so no hash leads to an exhibit that has the same file. */
+export const paperCopiesNote =
+  "If the same file is also stored outside the register, that copy is not erased. Look for it with attestry vault list FILE.";
+
+function describeRemaining({ remaining, paper }: VaultObject): string[] {
   const lines = (remaining?.copies ?? []).map(
     ({ id, subject, privateName, relation }) =>
       `Not erased with it: ${id} (record ${privateName ?? subject}), ${relationTexts[relation]}.`,
   );
+  if (remaining !== undefined && paper !== undefined) lines.push(paperCopiesNote);
   if (remaining?.isComplete === false) lines.push("Damaged data may hide further copies. Run attestry audit.");
   return lines;
 }

@@ -54,6 +54,7 @@ export function ConfirmEraseDialog({ context, object, values, onErase, onCancel 
           </ul>
         </>
       )}
+      {object.paper && <p>{confirm.paperCopies}</p>}
       <RemainingCopies context={context} answer={copies} />
       <p>
         <Checkbox class="confirm__read" label={confirm.orderRead} isChecked={hasReadOrder} onChange={setHasReadOrder} />

@@ -433,6 +433,7 @@ export const words = {
     },
     confirm: {
       parts: "Erased with it",
+      paperCopies: "If the same file is also stored outside the register, that copy is not erased.",
       paperReleases: "Its redacted copies are erased with it:",
       title: "Erase permanently?",
       text: "No one can restore it: neither the agency nor its IT staff.",

@@ -438,6 +438,7 @@ export const words: typeof en = {
     },
     confirm: {
       parts: "Se borran con él",
+      paperCopies: "Si el mismo archivo también está guardado fuera del registro, esa copia no se borra.",
       paperReleases: "Sus copias con partes ocultas se borran con él:",
       title: "¿Borrar para siempre?",
       text: "Nadie podrá recuperarlo: ni la agencia ni quien opera el sistema.",
