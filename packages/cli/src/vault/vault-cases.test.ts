@@ -51,3 +51,16 @@ test("an export describes a file with its case's hold and its lengthened period"
   assert.deepEqual(about.holds, ["order 7"]);
   assert.equal(Date.parse(about.retainUntil) - Date.parse(about.storedAt), 730 * daySeconds * 1000);
 });
+
+test("describe and reclassify change each exhibit of a case", async (t) => {
+  const { vault, storeInCase, expectSuccess } = await startOffice(t);
+  const ids = [await storeInCase("A", "42"), await storeInCase("B", "42")];
+  await vault.setRecordClass({ name: "felony", retention: "forever" });
+
+  await expectSuccess("vault", "describe", "--case", "42", "--officer", "R. Diaz");
+  await expectSuccess("vault", "reclassify", "--case", "42", "--class", "felony", "--purpose", "new charge");
+  for (const id of ids) {
+    assert.equal((await vault.label(id)).notes?.officer, "R. Diaz");
+    assert.equal((await vault.object(id)).recordClass, "felony");
+  }
+});
