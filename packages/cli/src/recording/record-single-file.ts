@@ -10,7 +10,7 @@ import { compareWithSigned } from "./dock/compare-with-signed.ts";
 import { signFile } from "./record-file.ts";
 import type { SourceContext } from "./source-context.ts";
 
-/** Other content under a name that was signed before becomes a further recording, as in a watched folder. */
+/** Unrelated content under a name that was signed before becomes a further recording, as in a watched folder. */
 export async function recordFile(path: string, context: SourceContext): Promise<void> {
   if (context.resumedPaths.includes(path)) return;
 
@@ -32,5 +32,7 @@ async function findVersion(path: string, folder: string): Promise<number> {
   const signedNames = recordingNames.filter((name) => existsSync(proofPathOf(folder, name, 1)));
   const mainPath = signedNames.map((name) => join(dirname(path), name)).find(existsSync) ?? path;
   const file = { ...readFileState(mainPath), path: mainPath, name: basename(mainPath) };
-  return (await compareWithSigned(file, folder)).version;
+  const comparison = await compareWithSigned(file, folder);
+  // The first file of a name keeps its record number and its proof's name when it grows or is edited.
+  return "earlierVersion" in comparison && comparison.earlierVersion === 1 ? 1 : comparison.version;
 }

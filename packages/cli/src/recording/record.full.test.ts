@@ -176,6 +176,19 @@ test("two cards' files of one name get different record numbers, and the first p
   assert.deepEqual([await recordNumberOf(first), await recordNumberOf(second)], recordNumbers);
 });
 
+test("a file that has grown keeps its record number, and its proof keeps its name", async () => {
+  const [file, proofs] = [join(home, "growing.log"), join(home, "growing-proofs")];
+  const recordNumbers = new Set<string>();
+  for (const lineCount of [1, 2, 3]) {
+    writeFileSync(file, "position\n".repeat(lineCount));
+    assert.equal((await run(["record", file, "--name", "bus-3", "--out", proofs, ...notaryArgs], { home })).code, 0);
+    const { verdict, statement } = await verified(file, "--proof", join(proofs, "growing.log.proof"));
+    assert.equal(verdict, "verified");
+    recordNumbers.add(statement.subject);
+  }
+  assert.equal(recordNumbers.size, 1);
+});
+
 test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; a truncated one is signed as bytes", async () => {
   const frames = framesOf(10).filter(({ track }) => track === 0);
   const at = (name: string): string => join(home, name);

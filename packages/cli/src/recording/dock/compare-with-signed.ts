@@ -19,9 +19,10 @@ export type SignedComparison =
    * `grown`: an earlier version is a prefix of the file. `unknown`: the proof of an earlier version is damaged, so the
    * file may be that one or an edit of it. `version`: the next free version number.
    */
-  | { readonly kind: "new" | "grown" | "unknown"; readonly version: number }
+  | { readonly kind: "new" | "unknown"; readonly version: number }
+  | { readonly kind: "grown"; readonly version: number; readonly earlierVersion: number }
   /** The file contains most of an earlier version, but not all. `changes` describes the differences. */
-  | { readonly kind: "edited"; readonly version: number; readonly changes: string };
+  | { readonly kind: "edited"; readonly version: number; readonly earlierVersion: number; readonly changes: string };
 
 /**
  * @param folder the folder that contains the proofs
@@ -34,15 +35,22 @@ export async function compareWithSigned({ path, name }: WatchedFile, folder: str
   const { digest } = await hashFile(path);
   const proofs = paths.flatMap((proofPath) => tryReadProof(proofPath) ?? []).reverse();
   const matchingProof = proofs.find(({ statement }) => equalBytes(statement.digest, digest));
-  if (matchingProof !== undefined) {
-    const signedVersion = parseFileSubject(matchingProof.statement.subject)?.version ?? 1;
-    return { kind: "signed", version: signedVersion, digest, isRegistered: matchingProof.receipts.length > 0 };
-  }
+  if (matchingProof !== undefined)
+    return {
+      kind: "signed",
+      version: versionOf(matchingProof),
+      digest,
+      isRegistered: matchingProof.receipts.length > 0,
+    };
   for (const proof of proofs) {
     const relation = await findRelation(path, digest, proof);
-    if (relation !== undefined) return { ...relation, version };
+    if (relation !== undefined) return { ...relation, version, earlierVersion: versionOf(proof) };
   }
   return { kind: proofs.length < paths.length ? "unknown" : "new", version };
+}
+
+function versionOf({ statement }: ProofFile): number {
+  return parseFileSubject(statement.subject)?.version ?? 1;
 }
 
 /** Whether the file is that proof's recording, which grew or was finished afterwards, and is signed again. */
