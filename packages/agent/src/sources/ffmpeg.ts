@@ -49,8 +49,8 @@ export function openStream(
   separateTracks = false,
 ): Promise<FfmpegStream> {
   if (isTransportStreamAddress(address)) {
-    // With a time limit, ffmpeg also ends if the recorder is killed while the source is silent.
-    const timeLimitArgs = ["-rw_timeout", String(3000 * idleTimeoutMs)];
+    // UDP has no connection that could end. Without a time limit, ffmpeg would outlive a recorder that is killed.
+    const timeLimitArgs = /^udp:/i.test(address) ? ["-timeout", String(3000 * idleTimeoutMs)] : [];
     return runFfmpeg(address, timeLimitArgs, ["-map", "0", "-c", "copy", "-f", "mpegts"], stop);
   }
   const flags = `+frag_keyframe+empty_moov+default_base_moof${separateTracks ? "+separate_moof" : ""}`;
