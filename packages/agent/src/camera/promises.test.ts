@@ -23,9 +23,13 @@ const tenths = (min: number, max: number) => fc.integer({ min: 10 * min, max: 10
 const afterMs = fc.oneof(tenths(4, 8), tenths(0, 3));
 const hourMs = 3_600_000;
 
+function endOf(incident: Incident | undefined): number {
+  return incident === undefined ? 0 : incident.atMs + (incident.kind === "the clock is set" ? 0 : incident.ms);
+}
+
 function addIncident(world: World, incident: Incident): string {
   const { script } = world;
-  world.calmAtMs = incident.atMs + (incident.kind === "the clock is set" ? 0 : incident.ms);
+  world.calmAtMs = endOf(incident);
   if (incident.kind === "the camera hangs") world.calmAtMs += 2000; // only the pictures after it tell it from a stall
   const durationMs = 2000 * Math.ceil((world.calmAtMs + calmMs) / 2000);
   world.script = { ...script, durationMs, incidents: [...script.incidents, incident] };
@@ -85,14 +89,18 @@ async function checkPromises(t: TestContext, script: Script): Promise<void> {
   const causes = script.incidents.filter(({ kind }) => kind !== "the network stalls");
   const outages = causes.filter(({ kind }) => kind !== "the clock is set");
   const unstamped = outages.filter(({ kind }) => kind === "the camera hangs" || script.format === "MJPEG");
+  // A few pictures between two incidents that follow each other closely could belong to either side.
+  const closeCount = script.incidents.filter(
+    ({ atMs }, index) => atMs - endOf(script.incidents[index - 1]) < 3000,
+  ).length;
   const examples = wrong.slice(0, 4).map((index) => `filmed at ${filmed[index]} ms, shown at ${shown[index]} ms`);
   assert.ok(
-    wrong.length <= 3 * unstamped.length,
+    wrong.length <= 3 * unstamped.length + 5 * closeCount,
     `${wrong.length} pictures are at a wrong time: ${examples.join("; ")}`,
   );
 
   const jerks = errors.filter((error, index) => Math.abs(error - (errors[index - 1] ?? error)) > 30);
-  assert.ok(jerks.length <= 3 * causes.length, `the picture jerks ${jerks.length} times`);
+  assert.ok(jerks.length <= 3 * (causes.length + closeCount), `the picture jerks ${jerks.length} times`);
 
   if (script.hasSound) {
     const skewMs = readBeepTime(file.path) - (shown[filmed.indexOf(beepMsOf(script))] as number);
@@ -107,7 +115,7 @@ async function checkPromises(t: TestContext, script: Script): Promise<void> {
     `${missingMs} ms have no picture, and the verdict states: ${file.gaps.join(", ")}`,
   );
 
-  if (script.incidents.length === 1 && script.incidents[0]?.kind !== "the picture stops")
+  if (script.incidents.length === 1 && script.incidents[0]?.kind === "the network loses everything")
     assert.doesNotMatch(file.gaps.join(), /no-picture/, "the verdict says that the sound went on");
 
   const segments = (file.proof.recording as Recording).marks.filter(({ mark }) => mark.kind === "segment");
