@@ -2,14 +2,14 @@
 import assert from "node:assert/strict";
 import { execFileSync, spawnSync } from "node:child_process";
 import type { TestContext } from "node:test";
-import { chooseClock, retimeFrames } from "../src/camera/open-camera.ts";
-import { type Frame, openFrames, readFrames, readHeader } from "../src/camera/read-frames.ts";
+import { connectCamera, retimeFrames } from "../src/camera/open-camera.ts";
+import { type Frame, readFrames, readHeader } from "../src/camera/read-frames.ts";
 import { createFragmentWriter } from "../src/camera/write-fragments.ts";
 import { readHeaderTracks } from "../src/live/retime-mp4.ts";
 import { splitLiveStream } from "../src/live/split-live-stream.ts";
 import type { SourceChunk } from "../src/segmenter.ts";
 import { createByteReader } from "../src/sources/byte-reader.ts";
-import { detectContentKind, peekStream } from "../src/sources/peek-stream.ts";
+import { detectContentKind } from "../src/sources/peek-stream.ts";
 import { type LiveFile, stageLive } from "./live.ts";
 import { running, segment } from "./live-video.ts";
 import { type Script, shotsOf, startScriptedCamera } from "./scripted-camera.ts";
@@ -20,8 +20,9 @@ import { type Script, shotsOf, startScriptedCamera } from "./scripted-camera.ts"
  */
 export async function recordCamera(t: TestContext, script: Script): Promise<LiveFile[]> {
   using camera = await startScriptedCamera(script);
-  const stream = await openFrames(camera.url, running);
-  const reader = createByteReader((await peekStream(stream.output, running)).pieces);
+  const layout = { fragmentMs: segment.size, separateTracks: false };
+  const stream = await connectCamera(camera.url, layout, running, () => 0);
+  const reader = createByteReader(stream.pieces);
   const header = await readHeader(reader);
   const tracks = readHeaderTracks(header);
   const frames = await Array.fromAsync(readFrames(reader, tracks, () => 0));
@@ -45,9 +46,9 @@ export async function recordCamera(t: TestContext, script: Script): Promise<Live
     }
   }
   async function* retime(): AsyncGenerator<SourceChunk> {
-    const writer = createFragmentWriter(tracks, { fragmentMs: segment.size, separateTracks: false });
+    assert.ok(stream.timeOf !== undefined, "the camera's times are checked");
     yield { bytes: header };
-    yield* retimeFrames(arrive(), await chooseClock(camera.url, stream, 0), writer, () => world.elapsedMs);
+    yield* retimeFrames(arrive(), stream.timeOf, createFragmentWriter(tracks, layout), () => world.elapsedMs);
   }
   const source = { chunks: splitLiveStream(retime()), segment, hasCheckedTimes: true, ...detectContentKind(header) };
   await device.record(source, running);

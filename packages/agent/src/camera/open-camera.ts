@@ -3,7 +3,7 @@
 import { readHeaderTracks } from "../live/retime-mp4.ts";
 import type { SourceChunk } from "../segmenter.ts";
 import { createByteReader } from "../sources/byte-reader.ts";
-import { type FfmpegStream, isTransportStreamAddress, openStream } from "../sources/ffmpeg.ts";
+import { type FfmpegStream, isRtspAddress, isTransportStreamAddress, openStream } from "../sources/ffmpeg.ts";
 import { type PeekedStream, peekStream } from "../sources/peek-stream.ts";
 import { createArrivalClock } from "./arrival-clock.ts";
 import { createCameraClock, type FrameClock, toleranceMs } from "./camera-clock.ts";
@@ -11,7 +11,7 @@ import { canPassTimeStamps, type Frame, openFrames, readFrames, readHeader } fro
 import { createFragmentWriter, type FragmentLayout, type FragmentWriter } from "./write-fragments.ts";
 
 export interface CameraStream extends PeekedStream, Pick<FfmpegStream, "ended" | "hasDuration"> {
-  /** False for MPEG-TS, and with an ffmpeg before version 4.4. */
+  /** True for live MJPEG, and for RTSP with ffmpeg 4.4 or later. */
   readonly hasCheckedTimes: boolean;
 }
 
@@ -23,30 +23,46 @@ const formatsWithoutStamps: ReadonlySet<string | undefined> = new Set(["mpjpeg",
 
 /** Resolves when the first bytes have arrived, or ffmpeg has ended. @throws USAGE when there is no ffmpeg */
 export async function openCamera(address: string, layout: FragmentLayout, stop: AbortSignal): Promise<CameraStream> {
-  if (isTransportStreamAddress(address) || !(await canPassTimeStamps())) {
-    const stream = await openStream(address, layout.fragmentMs / 1000, stop, layout.separateTracks);
-    return { ...stream, ...(await peekStream(stream.output, stop)), hasCheckedTimes: false };
-  }
+  const elapsed = (): number => performance.now();
+  const { timeOf, ...stream } = await connectCamera(address, layout, stop, elapsed);
+  if (timeOf === undefined) return { ...stream, hasCheckedTimes: false };
 
-  const openedAtMs = performance.now();
-  const stream = await openFrames(address, stop);
-  const { head, pieces } = await peekStream(stream.output, stop);
-  const timeOf = await chooseClock(address, stream, openedAtMs);
-
-  async function* retime(): AsyncGenerator<SourceChunk> {
-    const [reader, elapsed] = [createByteReader(pieces), (): number => performance.now()];
+  async function* retime(clock: FrameClock): AsyncGenerator<SourceChunk> {
+    const reader = createByteReader(stream.pieces);
     const header = await readHeader(reader);
     yield { bytes: header };
     const tracks = readHeaderTracks(header);
-    yield* retimeFrames(readFrames(reader, tracks, elapsed), timeOf, createFragmentWriter(tracks, layout), elapsed);
+    yield* retimeFrames(readFrames(reader, tracks, elapsed), clock, createFragmentWriter(tracks, layout), elapsed);
   }
-  return { ...stream, head, pieces: retime(), hasCheckedTimes: true };
+  return { ...stream, pieces: retime(timeOf), hasCheckedTimes: true };
 }
 
-export async function chooseClock(address: string, stream: FfmpegStream, openedAtMs: number): Promise<FrameClock> {
+/**
+ * Starts ffmpeg, and chooses the clock for its frames. RTSP's time stamps follow the camera's time of day, and MJPEG has
+ * none. Other formats count the time since their start, so they need no clock.
+ * @param elapsed the monotonic clock, in milliseconds
+ */
+export async function connectCamera(
+  address: string,
+  { fragmentMs, separateTracks }: FragmentLayout,
+  stop: AbortSignal,
+  elapsed: () => number,
+): Promise<FfmpegStream & PeekedStream & { readonly timeOf: FrameClock | undefined }> {
+  const passesStamps = isRtspAddress(address) && (await canPassTimeStamps());
+  const openedAtMs = elapsed();
+  const opening = passesStamps
+    ? openFrames(address, stop)
+    : openStream(address, fragmentMs / 1000, stop, separateTracks);
+  const ffmpeg = await opening;
+  const stream = { ...ffmpeg, ...(await peekStream(ffmpeg.output, stop)) };
+
   const format = await stream.format;
-  if (stream.hasDuration() || /^file:/i.test(address)) return createCameraClock(undefined);
-  return formatsWithoutStamps.has(format) ? createArrivalClock() : createCameraClock(openedAtMs);
+  if (passesStamps) return { ...stream, timeOf: createCameraClock(stream.hasDuration() ? undefined : openedAtMs) };
+
+  // Each picture of MJPEG is a key frame, so it has a fragment of its own.
+  const isLiveMjpeg =
+    formatsWithoutStamps.has(format) && !isTransportStreamAddress(address) && !/^file:/i.test(address);
+  return { ...stream, timeOf: isLiveMjpeg ? createArrivalClock() : undefined };
 }
 
 /**

@@ -5,7 +5,7 @@ import { AttestryError } from "@attestry/core";
 import { boxAt, fragmentBoxTypes, parseTrackFragments, type TrackFragment } from "@attestry/core/internal/media";
 import type { HeaderTrack } from "../live/retime-mp4.ts";
 import { type ByteReader, peekBoxHeader } from "../sources/byte-reader.ts";
-import { type FfmpegStream, missingFfmpegError, mp4Args, runFfmpeg } from "../sources/ffmpeg.ts";
+import { type FfmpegStream, missingFfmpegError, mp4Args, quickStartArgs, runFfmpeg } from "../sources/ffmpeg.ts";
 
 /** A picture, or a packet of sound. */
 export interface Frame {
@@ -35,13 +35,16 @@ export async function canPassTimeStamps(): Promise<boolean> {
  * Starts an MP4 whose fragments have at most one frame of each track. ffmpeg overwrites time stamps that go back, so the camera's stamps
  * travel in the frames' composition offsets, and the decoding times only count the frames. Their step must exceed any
  * frame's duration. It is larger for sound, so that ffmpeg never holds a picture back until more sound has arrived.
+ *
+ * Use it only for RTSP, whose pictures have 90,000 ticks a second like this MP4. For other rates, ffmpeg 5.1 may give the
+ * filter the input's `TB` together with stamps in the output's ticks.
  */
 export function openFrames(address: string, stop: AbortSignal): Promise<FfmpegStream> {
   // ffmpeg 4.4 allows no comma here, so there is no `if` and no `mod`. A missing PTS is -2^63.
   const [stamp, period] = ["(PTS*sgn(PTS+2^63)+DTS*not(PTS+2^63))", `(${periodMs / 1000}/TB)`];
   const remainder = `${stamp}-${period}*floor(${stamp}/${period})`;
   const filter = (seconds: number): string => `setts=dts=N*ceil(${seconds}/TB):pts=N*ceil(${seconds}/TB)+${remainder}`;
-  const inputArgs = ["-copyts", "-correct_ts_overflow", "0", "-fpsprobesize", "0"];
+  const inputArgs = ["-copyts", "-correct_ts_overflow", "0", ...quickStartArgs];
   const timeArgs = ["-bsf:v", filter(30), "-bsf:a", filter(3000), "-video_track_timescale", "90000"];
   const fragmentArgs = ["-frag_duration", "1", "-movflags", "+empty_moov+default_base_moof+skip_trailer"];
   return runFfmpeg(address, inputArgs, [...mp4Args, ...timeArgs, ...fragmentArgs], stop);

@@ -29,15 +29,21 @@ const logArgs = ["-hide_banner", "-nostats", "-loglevel", "level+info"];
 const errorLabel = /\[(error|fatal|panic)\] /;
 /** When one track stops, ffmpeg holds the others back for a second, instead of ten. */
 const pipeArgs = ["-flush_packets", "1", "-max_interleave_delta", "1000000", "pipe:1"];
+/** Otherwise ffmpeg holds the first 20 pictures back, to measure their rate. */
+export const quickStartArgs: readonly string[] = ["-fpsprobesize", "0"];
 /** MP4 cannot hold cameras' G.711, so the sound becomes AAC. */
 export const mp4Args: readonly string[] = ["-map", "0:v?", "-map", "0:a?", "-c:v", "copy", "-c:a", "aac", "-f", "mp4"];
+
+export function isRtspAddress(address: string): boolean {
+  return /^rtsps?:/i.test(address);
+}
 
 export function isTransportStreamAddress(address: string): boolean {
   return /^(udp|srt|rtp):/i.test(address);
 }
 
 /**
- * Reads the stream with the time stamps that ffmpeg gives it. `openCamera` also checks them.
+ * Reads the stream with the time stamps that ffmpeg gives it.
  * @param fragmentSeconds a fragment's maximum length; each key frame also ends a fragment
  * @param separateTracks whether each track has separate fragments
  * @throws USAGE when there is no ffmpeg
@@ -55,7 +61,8 @@ export function openStream(
   }
   const flags = `+frag_keyframe+empty_moov+default_base_moof${separateTracks ? "+separate_moof" : ""}`;
   const durationMicroseconds = String(Math.round(fragmentSeconds * 1e6));
-  return runFfmpeg(address, [], [...mp4Args, "-movflags", flags, "-frag_duration", durationMicroseconds], stop);
+  const outputArgs = [...mp4Args, "-movflags", flags, "-frag_duration", durationMicroseconds];
+  return runFfmpeg(address, quickStartArgs, outputArgs, stop);
 }
 
 /** @throws USAGE when there is no ffmpeg */
@@ -65,7 +72,7 @@ export async function runFfmpeg(
   outputArgs: readonly string[],
   stop: AbortSignal,
 ): Promise<FfmpegStream> {
-  const transportArgs = /^rtsps?:/i.test(address) ? ["-rtsp_transport", "tcp"] : [];
+  const transportArgs = isRtspAddress(address) ? ["-rtsp_transport", "tcp"] : [];
   const args = ["-nostdin", ...logArgs, ...transportArgs, ...inputArgs, "-i", address, ...outputArgs, ...pipeArgs];
   const child = spawn("ffmpeg", args, { stdio: ["ignore", "pipe", "pipe"] });
   await once(child, "spawn").catch((cause: unknown) => {
