@@ -14,7 +14,7 @@ export function createArrivalClock(): FrameClock {
   let previous: { readonly timeMs: number; readonly pace: TrackPace } | undefined;
 
   function timeOf(frames: readonly Frame[]): number {
-    const usualMs = previous?.pace.usualMs ?? measureInterval(frames);
+    const usualMs = previous?.pace.usualMs || measureInterval(frames);
     const latestMs = Math.min(...frames.map(({ arrivedMs }, index) => arrivedMs - index * usualMs));
     if (previous === undefined || latestMs - previous.timeMs >= minGapMs) return latestMs;
 
