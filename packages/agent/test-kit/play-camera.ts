@@ -50,7 +50,8 @@ export async function recordCamera(t: TestContext, script: Script): Promise<Live
     yield { bytes: header };
     yield* retimeFrames(arrive(), stream.timeOf, createFragmentWriter(tracks, layout), () => world.elapsedMs);
   }
-  const source = { chunks: splitLiveStream(retime()), segment, hasCheckedTimes: true, ...detectContentKind(header) };
+  const chunks = splitLiveStream(retime(), { hasCheckedTimes: true });
+  const source = { chunks, segment, hasCheckedTimes: true, ...detectContentKind(header) };
   await device.record(source, running);
   return finish();
 }

@@ -15,6 +15,8 @@ import { findOrigin, type HeaderTrack, moveFragment, readHeaderTracks, type Trac
 export interface Mp4UnitOptions {
   /** Whether tracks with separate fragments are signed separately, as channels. */
   readonly separateTracks?: boolean | undefined;
+  /** Whether `openCamera` has timed the samples, so that none needs to be moved. */
+  readonly hasCheckedTimes?: boolean | undefined;
   /** Called for each fragment that has several tracks although `separateTracks` is set. */
   onInseparable?(): void;
   /** Changes a header, but not its length. */
@@ -142,10 +144,11 @@ function readRuns(fragment: Uint8Array, { tracks, ends, paces }: Movie): TrackRu
 const msOf = ({ track }: TrackRun, ticks: number): number => (1000 * ticks) / track.timescale;
 const endMsOf = (run: TrackRun): number => msOf(run, run.ticks + ticksOf(run.samples));
 
-function toUnit(movie: Movie, fragments: readonly Fragment[], { separateTracks }: Mp4UnitOptions): ParsedUnit {
+function toUnit(movie: Movie, fragments: readonly Fragment[], options: Mp4UnitOptions): ParsedUnit {
+  const { separateTracks, hasCheckedTimes } = options;
   const { header, tracks } = movie;
   const runs = fragments.flatMap((fragment) => fragment.runs);
-  const delays = findDelays(runs);
+  const delays = hasCheckedTimes ? new Map<number, number>() : findDelays(runs);
   const leadingHandler = ["vide", "soun"].find((handler) => tracks.some((track) => track.handler === handler));
   const leadingRuns = runs.filter(({ track }) => track.handler === (leadingHandler ?? track.handler));
   const [leadingRun] = leadingRuns;

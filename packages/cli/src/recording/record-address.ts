@@ -79,7 +79,7 @@ async function recordStream(address: string, context: SourceContext): Promise<vo
     const { head, pieces: chunks, hasCheckedTimes, ended, hasDuration } = await openCamera(address, layout, stop);
     if (head.length > 0) {
       onOutage(undefined);
-      const fragments = splitIntoUnits(chunks, context, { editHeader: withHvc1 });
+      const fragments = splitIntoUnits(chunks, context, { editHeader: withHvc1, hasCheckedTimes });
       await device.record(
         { chunks: fragments, segment: segmentSize, maxDurationMs, hasCheckedTimes, ...detectContentKind(head) },
         stop,

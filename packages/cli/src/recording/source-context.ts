@@ -60,11 +60,11 @@ export function splitIntoFragments(
 export function splitIntoUnits(
   chunks: AsyncIterable<SourceChunk>,
   { separateTracks, stop, note, onOutage }: SourceContext,
-  edits: Pick<LiveStreamOptions, "editHeader"> = {},
+  options: Pick<LiveStreamOptions, "editHeader" | "hasCheckedTimes"> = {},
 ): AsyncIterable<SourceChunk> {
   let hasWarned = false;
   return splitLiveStream(chunks, {
-    ...edits,
+    ...options,
     separateTracks,
     stop,
     onInseparable() {
