@@ -25,16 +25,16 @@ async function recordPictureTimes(content: Uint8Array): Promise<number[]> {
   return packets.map(({ pts_time }: { pts_time: string }) => Number(pts_time)).sort((a: number, b: number) => a - b);
 }
 
-for (const [name, seconds, output] of [
-  ["two minutes of FLV", 120, "-c:v libx264 -f flv"],
-  ["AVI with B-frames", 8, "-c:v mpeg4 -bf 2 -f avi"],
-  ["raw H.264 with B-frames", 8, "-c:v libx264 -f h264"],
+for (const [name, seconds, rate, output] of [
+  ["two minutes of FLV", 120, 5, "-c:v libx264 -f flv"],
+  ["AVI with B-frames", 8, 5, "-c:v mpeg4 -bf 2 -f avi"],
+  ["raw H.264 with B-frames", 8, 25, "-c:v libx264 -f h264"],
 ] as const)
   test(`a recording of ${name} keeps every picture and its length`, { skip }, async () => {
-    const args = `-v error -f lavfi -i testsrc2=s=32x32:r=5:d=${seconds} ${output} pipe:1`;
+    const args = `-v error -f lavfi -i testsrc2=s=32x32:r=${rate}:d=${seconds} ${output} pipe:1`;
     const times = await recordPictureTimes(execFileSync("ffmpeg", args.split(" ")));
 
-    assert.equal(times.length, 5 * seconds);
+    assert.equal(times.length, rate * seconds);
     const playedSeconds = (times.at(-1) as number) - (times[0] as number);
     assert.ok(Math.abs(playedSeconds - seconds) < 0.5, `it plays for ${playedSeconds} s`);
   });
