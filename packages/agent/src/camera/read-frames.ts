@@ -32,9 +32,11 @@ export async function canPassTimeStamps(): Promise<boolean> {
 }
 
 /**
- * Starts an MP4 whose fragments have at most one frame of each track. ffmpeg overwrites time stamps that go back, so the camera's stamps
- * travel in the frames' composition offsets, and the decoding times only count the frames. Their step must exceed any
- * frame's duration. It is larger for sound, so that ffmpeg never holds a picture back until more sound has arrived.
+ * Starts an MP4 whose fragments have at most one frame of each track.
+ *
+ * ffmpeg overwrites time stamps that go back. So the camera's stamps travel in the frames' composition offsets, and the
+ * decoding times only count the frames. The step between two decoding times must exceed any frame's duration. The step
+ * is larger for sound, so that ffmpeg never holds a picture back until more sound has arrived.
  *
  * Use it only for RTSP, whose pictures have 90,000 ticks a second like this MP4. For other rates, ffmpeg 5.1 may give the
  * filter the input's `TB` together with stamps in the output's ticks.
