@@ -45,7 +45,14 @@ export {
   startNetwork,
   stopNetwork,
 } from "./network-operations.ts";
-export { areTrialNodes, type NetworkPlan, type NetworkPlan as Plan, nodesOf, planFields } from "./network-plan.ts";
+export {
+  areTrialNodes,
+  hasRemoteNodes,
+  type NetworkPlan,
+  type NetworkPlan as Plan,
+  nodesOf,
+  planFields,
+} from "./network-plan.ts";
 export { readMemberNames, readMemberSigners, readValidatorSets } from "./network-signers.ts";
 export { type NodeStatus, readStatus, type StatusOptions } from "./network-status.ts";
 export { findBesuUpgradeAdvice } from "./quorum/besu-versions.ts";

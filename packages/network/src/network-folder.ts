@@ -11,7 +11,7 @@ import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import type { Schema } from "@attestry/core/internal/schema";
 import { writeAtomically } from "@attestry/files";
 import { checkFields } from "./field-schemas.ts";
-import { areTrialNodes, formatPlan, type NetworkPlan, nodesOf } from "./network-plan.ts";
+import { areTrialNodes, formatPlan, hasRemoteNodes, type NetworkPlan, nodesOf } from "./network-plan.ts";
 
 export interface NetworkFolder {
   readonly path: string;
@@ -45,9 +45,8 @@ export function isLocalTrial({ path, plan }: NetworkFolder): boolean {
   // The regions and hosts in a plan of geth are for its deployment files, which run Besu with other keys.
   if (plan.kind === "ethereum") return true;
 
-  const nodes = nodesOf(plan);
-  if (nodes.some(({ host, rpc }) => host !== undefined || rpc !== undefined)) return false;
-  return areTrialNodes(nodes) || existsSync(join(path, "nodes"));
+  if (hasRemoteNodes(plan)) return false;
+  return areTrialNodes(nodesOf(plan)) || existsSync(join(path, "nodes"));
 }
 
 /** The names below `nodes/`: one for each program that has run here. */

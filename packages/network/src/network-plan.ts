@@ -152,6 +152,11 @@ function findNamed<Named extends { readonly name: string }>(
   );
 }
 
+/** Whether the plan gives any node a host or an `rpc` address. To tell a trial, use `isLocalTrial`. */
+export function hasRemoteNodes(plan: NetworkPlan): boolean {
+  return nodesOf(plan).some(({ host, rpc }) => host !== undefined || rpc !== undefined);
+}
+
 /** Whether these nodes may all share one machine. A host or a region means that a node has a machine of its own. */
 export function areTrialNodes(nodes: readonly PlannedNode[]): boolean {
   return nodes.every(({ host, region }) => host === undefined && region === localRegion);
