@@ -81,6 +81,12 @@ export function createStreamTimeline(first: UnitTimes, startedAtMs: number, hasC
   let isLate = false;
   const silenceLimitMs = (): number => minGapMs + 2 * unitMs;
 
+  /** The length of an outage that the clock shows and the time stamps do not; 0 if there is none. */
+  function measureStall({ toMs }: UnitTimes, nowMs: number): number {
+    const delayMs = nowMs - toMs - lagMs;
+    return hasCheckedTimes || delayMs < minGapMs ? 0 : delayMs;
+  }
+
   /** The marks for the time without pictures before `next`, and where the picture has then stopped, if it has. */
   function bridge(
     next: Pick<UnitTimes, "fromMs" | "others" | "lacksPicture">,
@@ -122,8 +128,7 @@ export function createStreamTimeline(first: UnitTimes, startedAtMs: number, hasC
       if (hasPicture && needsKeyFrame && unit.entry === "none") reason ??= "silence";
       if (reason !== undefined && unit.entry === "none" && !unit.lacksPicture) return;
       const isSettled = isTimed && isLate && waitedMs >= minWaitMs;
-      const delayMs = isSettled && !hasCheckedTimes ? nowMs - unit.toMs - lagMs : 0;
-      const stallMs = delayMs >= minGapMs ? delayMs : 0;
+      const stallMs = isSettled ? measureStall(unit, nowMs) : 0;
       const isBroken = unit.followsOutage || unit.lacksPicture || reason !== undefined;
       const next = isBroken ? unit : { fromMs: writtenToMs, others: undefined, lacksPicture: false };
       const { breaks, stopMs } = bridge(next, stallMs);
