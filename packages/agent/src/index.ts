@@ -7,6 +7,7 @@ export type { Koffi } from "./attest/windows/native.ts";
 export { openVbsKey, type VbsKey } from "./attest/windows/vbs-key.ts";
 export { type Attester, noAttester } from "./attester.ts";
 export { openCamera } from "./camera/open-camera.ts";
+export { canPassTimeStamps } from "./camera/read-frames.ts";
 export {
   type Device,
   type DeviceOptions,
@@ -35,6 +36,7 @@ export {
   type FfmpegStream,
   type FfmpegStream as Stream,
   hasFfmpeg,
+  isRtspAddress,
   missingFfmpegError,
   missingFfmpegError as noFfmpeg,
   openStream,

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { readdirSync } from "node:fs";
+import { mkdirSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { waitFor } from "@attestry/core/internal/every";
@@ -27,6 +27,8 @@ test("a camera that sets its clock back plays for as long as it filmed, and can 
   recorder.kill("SIGINT");
   assert.deepEqual(await once(recorder, "exit"), [0, null], said);
 
+  assert.doesNotMatch(said, /too old/);
+
   // The recorder may have reconnected before it was stopped.
   const [name = ""] = readdirSync(out)
     .filter((file) => file.endsWith("Z.mp4"))
@@ -40,4 +42,29 @@ test("a camera that sets its clock back plays for as long as it filmed, and can 
   const { values } = await runJson(["verify", "part.mp4", "--offline", "--data", notary.data], { home });
   assert.equal(values[0].verdict, "verified");
   assert.ok(readPictureTimes(join(home, "part.mp4")).length >= 40);
+});
+
+test("the recorder warns if ffmpeg is too old to check a camera's clock", { skip }, async () => {
+  const { suite, home, notaryArgs } = await startSuite(["--no-ledger"]);
+  using camera = await startScriptedCamera({ format: "H.264", hasSound: false, durationMs: 4000, incidents: [] });
+
+  // This ffmpeg lists no bitstream filters, and is otherwise the real one.
+  const [tools, realPath] = [join(home, "tools"), process.env["PATH"]];
+  mkdirSync(tools);
+  const script = `#!/bin/sh\n[ "$1" = -bsfs ] && exit 0\nPATH="$REAL_PATH"\nexec ffmpeg "$@"\n`;
+  writeFileSync(join(tools, "ffmpeg"), script, { mode: 0o755 });
+  const env = { PATH: `${tools}:${realPath}`, REAL_PATH: `${realPath}` };
+
+  const recorder = start(["record", camera.url, "--name", "cam", "--out", home, ...notaryArgs], { home, env });
+  suite.after(() => void recorder.kill("SIGKILL"));
+  let said = "";
+  recorder.stderr?.on("data", (text) => {
+    said += text;
+  });
+  await waitFor(async () => said.includes("the stream was interrupted"), 60_000);
+  recorder.kill("SIGINT");
+
+  assert.deepEqual(await once(recorder, "exit"), [0, null], said);
+  assert.match(said, /Install ffmpeg 4\.4 or later/);
+  assert.ok(readdirSync(home).some((file) => file.endsWith("Z.mp4.proof")));
 });

@@ -2,8 +2,10 @@
 
 import { extname } from "node:path";
 import {
+  canPassTimeStamps,
   detectContentKind,
   fetchFeed,
+  isRtspAddress,
   type MqttSubscription,
   maxUnacknowledged,
   openCamera,
@@ -70,10 +72,15 @@ const maxRetryDelayMs = 30_000;
 /** Live protocols: when such a stream ends, the camera has disconnected. */
 const liveProtocols = /^(rtsps?|rtmps?|rtp|srt|udp):/i;
 
+const oldFfmpegNote =
+  "This ffmpeg is too old to check the camera's clock. If the camera sets its clock, the video will play at the wrong speed. Install ffmpeg 4.4 or later.";
+
 /** Each connection is a separate recording, because each begins with a new header. */
 async function recordStream(address: string, context: SourceContext): Promise<void> {
   const { device, segmentSize, maxDurationMs, separateTracks, stop, onOutage } = context;
   const layout = { fragmentMs: segmentSize.unit === "seconds" ? segmentSize.size : 2000, separateTracks };
+  if (isRtspAddress(address) && !(await canPassTimeStamps())) context.note(oldFfmpegNote);
+
   let failures = 0;
   await repeatUntilDone(async () => {
     const { head, pieces: chunks, hasCheckedTimes, ended, hasDuration } = await openCamera(address, layout, stop);
