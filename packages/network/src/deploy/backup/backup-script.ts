@@ -10,7 +10,7 @@ export interface BackupCommands {
   readonly parts: readonly { readonly name: string; readonly data: string }[];
   readonly isRunningCommand: string;
   readonly stopCommand: string;
-  /** Prints a tar archive. */
+  /** Prints a tar archive. It may start the part early. */
   readonly copyCommand: string;
   readonly startCommand: string;
 }
@@ -25,12 +25,18 @@ export function createSystemdBackupCommands(
   parent: string,
   folders: readonly string[],
 ): BackupCommands {
+  const startCommand = `systemctl start ${units.join(" ")}`;
+  // A network of fewer than four nodes pauses while one is stopped, and Besu's pause lasts about twice as long.
+  const copyCommand =
+    folders.join() === "besu"
+      ? renderShellScript("backup-besu.sh", { START: startCommand })
+      : `tar --create --directory "$data" ${folders.join(" ")}`;
   return {
     parts: [{ name, data: parent }],
     isRunningCommand: units.map((unit) => `systemctl is-active --quiet ${unit}`).join(" && "),
     stopCommand: `systemctl stop ${units.join(" ")}`,
-    copyCommand: `tar --create --directory "$data" ${folders.join(" ")}`,
-    startCommand: `systemctl start ${units.join(" ")}`,
+    copyCommand,
+    startCommand,
   };
 }
 

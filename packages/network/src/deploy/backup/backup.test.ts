@@ -93,7 +93,9 @@ after(() => server.close());
 const { port } = server.address() as AddressInfo;
 
 const standIns = {
-  systemctl: 'case $1 in is-active) [ -z "$STOPPED" ];; *) echo "$1" >> "$ROOT/calls";; esac',
+  // Starting a unit that runs does nothing. A Besu that starts changes its files at once.
+  systemctl: `case $1 in is-active) [ -z "$STOPPED" ]; exit;; start) ! grep -qx start "$ROOT/calls" || exit 0;; esac
+    echo "$1" >> "$ROOT/calls"; [ "$1" != start ] || eval "$AFTER_START"`,
   docker: `case $2 in ps) [ -n "$STOPPED" ] || echo 1;; cp) exec tar -c -C "$ROOT/lib" besu;; up) echo start >> "$ROOT/calls";; *) echo "$2" >> "$ROOT/calls";; esac`,
   sync: '[ -z "$KILLED" ] || case $1 in *.part) kill -KILL "$PPID";; esac',
   df: 'printf "Filesystem\\ndisk 0 0 $FREE\\n"',
@@ -141,7 +143,7 @@ for (const [target, script] of Object.entries(scripts)) {
     assert.match(await run(daily, { STOPPED: "yes" }), /^failed: .* does not run/);
     assert.match(await run(daily, { FREE: "1000" }), /^failed: .* less than 2 GiB/);
     assert.match(await run(daily, { FREE: String(2 * 2 ** 20 + 2) }), /^stop start failed: .*was not copied/s);
-    assert.equal(await run(daily, { KILLED: "yes" }), "stop failed: ");
+    assert.equal(await run(daily, { KILLED: "yes" }), target === "systemd" ? "stop start failed: " : "stop failed: ");
     assert.equal(await run(["--resume"]), "start ");
     assert.equal(await run(["--resume"]), "", "it starts no node that the operator has stopped");
     const lock = openSync(join(root, "state"), "r");
@@ -163,6 +165,23 @@ for (const [target, script] of Object.entries(scripts)) {
 
     assert.equal(await run(["to"], {}, "police"), "stop start ", "by hand the operator decides");
     assert.equal(list("to").length, 9);
+    if (target !== "systemd") return;
+
+    // Besu runs again while the archive is written, and the archive has the files from when Besu was stopped.
+    write(join(root, "lib/besu/database/1.sst"), "table");
+    const AFTER_START = `cd "$ROOT"; ! test -s second/*.part || exit 9; echo later >> lib/besu/chain; rm lib/besu/database/1.sst`;
+    mkdirSync(join(root, "second"));
+    assert.equal(await run(["second"], { AFTER_START }), "stop start ");
+    const archived = (folder: string, ...names: string[]): string =>
+      execFileSync("tar", ["-xOf", join(root, folder, list(folder)[0] ?? ""), ...names], { encoding: "utf8" });
+    assert.deepEqual([archived("second", "besu/chain"), archived("second", "besu/database")], ["blocks", "table"]);
+    assert.deepEqual([list("lib"), list("lib/besu/database")], [["besu", "besu.damaged"], []]);
+
+    // Hard links cannot reach another disk, so there Besu waits for the archive.
+    write(join(root, "bin/cp"), "#!/bin/sh\nexit 1\n");
+    mkdirSync(join(root, "third"));
+    assert.equal(await run(["third"], { AFTER_START: 'test -s "$ROOT"/third/*.tar' }), "stop start ");
+    assert.equal(archived("third", "besu/chain"), "blockslater\n");
   });
 }
 
