@@ -25,7 +25,9 @@ function assertKept(before: Json, after: Json): void {
     }
     assert.deepEqual({ ...is, dependsOn: [] }, { ...was, dependsOn: [] });
   }
-  for (const id of remaining.keys()) assert.match(id, /virtualNetworkPeerings/);
+  // Only peerings are new, and each region's key vault with its secrets and their roles.
+  for (const id of remaining.keys())
+    assert.match(id, /virtualNetworkPeerings|Microsoft\.KeyVault\/vaults\/(secrets\/)?ledger[0-9a-f]{13}\b/);
   for (const name of Object.keys({ ...before.parameters, ...after.parameters })) {
     const { metadata: _, ...parameter } = after.parameters[name];
     if (name in before.parameters) assert.partialDeepStrictEqual(before.parameters[name], parameter, name);

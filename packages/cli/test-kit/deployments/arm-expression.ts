@@ -7,10 +7,13 @@ type Functions = Readonly<Record<string, (...args: Json[]) => unknown>>;
 const pureFunctions: Functions = {
   concat: (...parts) => parts.join(""),
   contains: (whole, part) => whole.includes(part),
+  createObject: (name, value) => (name === undefined ? {} : { [name]: value }),
   empty: (value) => value.length === 0,
   equals: (left, right) => left === right,
   format: (text, ...values) => text.replace(/\{(\d+)\}/g, (_: string, index: number) => values[index]),
   if: (condition, then, otherwise) => (condition ? then : otherwise),
+  max: Math.max,
+  mul: (left, right) => left * right,
   not: (value) => !value,
   null: () => null,
   or: (...values) => values.some(Boolean),
@@ -29,7 +32,7 @@ const pureFunctions: Functions = {
  */
 export function createEvaluator(
   template: Json,
-  values: Readonly<Record<string, string>>,
+  values: Readonly<Record<string, Json>>,
   cloudFunctions: Functions,
 ): (value: unknown) => Json {
   for (const name of Object.keys(values))

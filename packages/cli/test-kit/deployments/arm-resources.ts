@@ -10,7 +10,7 @@ export function privateAddressOf(resources: readonly Json[], name: string): stri
 }
 
 /** A parameter that has neither a value nor a default gets its own name. The resource group is in `group-region`. */
-export function evaluateResources(template: Json, values: Readonly<Record<string, string>> = {}): Json[] {
+export function evaluateResources(template: Json, values: Readonly<Record<string, Json>> = {}): Json[] {
   const required = Object.keys(template.parameters).filter((name) => !("defaultValue" in template.parameters[name]));
   const join = (...parts: readonly string[]): string => parts.join("/");
   const evaluate = createEvaluator(

@@ -34,6 +34,7 @@ export async function playAzure(t: Scope, postgres: TestPostgres, blobPort: numb
   stop = () => run(["systemctl", "stop"]);
   sandbox.write("bin/journalctl", '#!/bin/sh\ntail -n 15 "$ROOT/journal"\n');
   for (const name of ["cloud-init", "mountpoint"]) write(`bin/${name}`, "#!/bin/sh\n");
+  write("bin/findmnt", "#!/bin/sh\nexit 1\n");
   for (const name of ["curl", "docker", "systemctl"])
     copyFileSync(join(import.meta.dirname, "machine", name), join(root, "bin", name));
   const makeFolders = (): void => {
@@ -80,7 +81,7 @@ export async function playAzure(t: Scope, postgres: TestPostgres, blobPort: numb
       .replace(/(?<![\w}])\/(etc|usr|srv|run|var|opt|dev\/disk)\b/g, `${root}/$1`)
       .replace(/(vault\.json <<'END_OF_FILE'\n).*?(?=^END_OF_FILE)/ms, (_, start) => `${start}${vaultFile}\n`);
     // The others are paths inside containers.
-    checkPaths(confined, sandbox, /^\/(data|tls)\b|^\/tmp(\/|\/attestry\.tgz)?$/);
+    checkPaths(confined, sandbox, /^\/(data|tls)\b|^\/dev\/$|^\/tmp(\/|\/attestry\.tgz)?$/);
     assert.doesNotMatch(confined, /key-vault|(?<!127\.0\.0\.1|0\.0\.0\.0)(?<=\b\d+\.\d+\.\d+\.\d+)\b/);
     return confined;
   }

@@ -3,7 +3,6 @@
  * `[…]`.
  */
 
-import { AttestryError } from "@attestry/core";
 import type { AzureRegion } from "./region-parameters.ts";
 
 /**
@@ -31,14 +30,6 @@ export const builtInRoleIds = {
   blobs: "ba92f5b4-2d11-453d-a403-e96b0029c9fe",
   pull: "7f951dda-4ed3-4680-a7ca-43fe172d538d",
 } as const;
-
-export const isGovernment = (region: string): boolean => /^us(gov|dod)/.test(region);
-
-/** @param settingHint how the user sets the region @throws USAGE */
-export function checkRegion(region: string, settingHint: string): void {
-  if (/^[a-z]+[0-9]?$/.test(region) && region !== "local") return;
-  throw new AttestryError("USAGE", `"${region}" is not an Azure region. Write one like usgovvirginia ${settingHint}.`);
-}
 
 export function createArmTemplate(sections: object): object {
   const $schema = "https://schema.management.azure.com/schemas/2019-04-01/deploymentTemplate.json#";
@@ -69,6 +60,19 @@ export const vaultUriOf = (name: string): string => `reference(${vaultIdOf(name)
 /** A secret for a parameter that may be left empty. */
 export const parameterOrNone = (parameter: string): string =>
   `[if(empty(parameters('${parameter}')), 'none', parameters('${parameter}'))]`;
+
+/**
+ * A size that the operator raises after enlarging the storage, since Azure refuses a deployment with the former size.
+ * @param storage for example "the notary's data disk"
+ */
+export const createSizeParameter = (storage: string): object => ({
+  type: "int",
+  defaultValue: 0,
+  minValue: 0,
+  metadata: { description: `The size of ${storage}, in GiB. It can only grow. 0: the default size.` },
+});
+export const sizeExpressionOf = (parameter: string, defaultGib: number): string =>
+  `[max(${defaultGib}, parameters('${parameter}'))]`;
 
 /** A template variable, with its placeholders replaced by expressions. */
 export function fillPlaceholders(variable: string, values: Readonly<Record<string, string>>): string {
@@ -166,8 +170,11 @@ export function createRoleResource(
 
 export interface FirewallRule {
   readonly name: string;
-  readonly sourceAddress: string;
+  /** An address, a range or a service tag; or `listExpression` for several addresses and ranges. */
+  readonly sourceAddress: string | { readonly listExpression: string };
   readonly port: number;
+  /** Rules with lower numbers apply first. Default: 100, 110 and so on, in the list's order. */
+  readonly priority?: number;
   /** "Deny", or an expression. Default: "Allow" */
   readonly access?: string;
 }
@@ -185,11 +192,13 @@ export function createSecurityGroupResource(name: string, location: string, rule
   const securityRules = rules.map((rule, index) => ({
     name: rule.name,
     properties: {
-      priority: 100 + 10 * index,
+      priority: rule.priority ?? 100 + 10 * index,
       direction: "Inbound",
       access: rule.access ?? "Allow",
       protocol: "Tcp",
-      sourceAddressPrefix: rule.sourceAddress,
+      ...(typeof rule.sourceAddress === "string"
+        ? { sourceAddressPrefix: rule.sourceAddress }
+        : { sourceAddressPrefixes: rule.sourceAddress.listExpression }),
       sourcePortRange: "*",
       destinationAddressPrefix: "*",
       destinationPortRange: String(rule.port),

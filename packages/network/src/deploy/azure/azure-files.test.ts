@@ -135,10 +135,112 @@ test("a node's machine may read its own key, and no other node's", () => {
     const [identity = ""] = Object.keys(machine.identity.userAssignedIdentities);
     const granted = roles.filter(({ properties }: Schema) => properties.principalId.includes(identity.slice(1, -1)));
     assert.deepEqual(
-      granted.map(({ scope }: Schema) => scope),
-      [`[resourceId('Microsoft.KeyVault/vaults/secrets', parameters('vaultName'), '${node}')]`],
+      granted.map(
+        ({ scope }: Schema) => /^\[resourceId\('Microsoft.KeyVault\/vaults\/secrets', .*, '(.*)'\)\]$/.exec(scope)?.[1],
+      ),
+      [node, node],
     );
   }
+});
+
+test("a node fetches its key from a vault in its own region, unless it is an earlier machine", () => {
+  const template = makeFiles()["court/mainTemplate.json"];
+  function vaultOf(node: string, resources: Schema[]): Schema {
+    const { script } = resources.find(({ name }) => name === `${node}/configure`).properties.source;
+    const [, name] = /^vault='Microsoft\.KeyVault\/vaults\/(.*)'$/m.exec(script) ?? assert.fail();
+    const secret = `Microsoft.KeyVault/vaults/secrets/${name}/${node}`;
+    assert.ok(resources.some((one) => `${one.type}/${one.name}` === secret));
+    assert.ok(resources.some(({ scope }) => scope === secret));
+    return resources.find((one) => one.name === name && one.type.endsWith("/vaults"));
+  }
+
+  const resources = evaluateResources(template);
+  const vaults = ["court-1", "court-2", "court-3"].map((node) => vaultOf(node, resources));
+  assert.deepEqual(
+    vaults.map(({ location }) => location),
+    ["usgovvirginia", "usgovarizona", "usgovtexas"],
+  );
+  assert.equal(new Set(vaults.map(({ name }) => /^[a-z][a-z0-9]{2,23}$/.exec(name)?.[0] ?? assert.fail())).size, 3);
+  assert.equal(vaultOf("court-2", evaluateResources(template, { earlierMachines: ["court-2"] })).name, "vaultName");
+});
+
+test("every disk and database can be deployed with a larger size, and keeps its size by default", () => {
+  function sizesWith(values: Record<string, number>): unknown[] {
+    const resources = evaluateResources(makeFiles(true)["county/mainTemplate.json"], values);
+    const find = (type: string, name = ""): Schema =>
+      resources.find((one) => one.type.endsWith(type) && one.name.startsWith(name)).properties;
+    const disks = ["county-2", "notary"].flatMap((name) => find("/virtualMachines", name).storageProfile.dataDisks);
+    return [
+      ...disks.map(({ diskSizeGB }) => diskSizeGB),
+      find("/flexibleServers").storage.storageSizeGB,
+      find("Sql/servers/databases").maxSizeBytes,
+    ];
+  }
+
+  assert.deepEqual(sizesWith({}), [128, 512, 64, 128, undefined]);
+  const larger = { nodeDiskGib: 256, backupDiskGib: 2048, notaryDiskGib: 100, databaseGib: 512 };
+  assert.deepEqual(sizesWith(larger), [256, 2048, 100, 512, 512 * 2 ** 30]);
+});
+
+test("a deployment lets the file system fill an enlarged disk, and goes on if that fails", () => {
+  const grow = (parent: string, growpartCode: number): string => {
+    const functions = `exec 3>&1; findmnt() { [ "\${*: -1}" = /srv ] && echo device; }; lsblk() { echo ${parent}; }
+      growpart() { echo "growpart $*" >&3; return ${growpartCode}; }; resize2fs() { echo "resize2fs $*" >&3; }`;
+    const { status, stdout, stderr } = runPart(/^grow\(\).*?done$/ms, functions);
+    assert.equal(status, 0);
+    return (stdout + stderr).trim().replaceAll("\n", "; ");
+  };
+  assert.equal(grow("sdc", 0), "growpart /dev/sdc 1; resize2fs device");
+  assert.equal(grow("sdc", 1), "growpart /dev/sdc 1; resize2fs device");
+  assert.equal(grow("", 0), "resize2fs device");
+  assert.match(grow("sdc", 2), /^growpart \S+ 1; The file system at \/srv could not be enlarged/);
+});
+
+/** The rules for JSON-RPC in each region's firewall, in the order in which they apply. */
+const listRpcRules = (resources: Schema[]): string[][] =>
+  resources
+    .filter(({ type, name }) => type.endsWith("networkSecurityGroups") && name !== "notary")
+    .map(({ properties: { securityRules } }) => {
+      const rules = securityRules.map(({ properties }: Schema) => properties);
+      assert.equal(new Set(rules.map(({ priority }: Schema) => priority)).size, rules.length);
+      return rules
+        .filter((rule: Schema) => rule.destinationPortRange === "8545")
+        .sort((a: Schema, b: Schema) => a.priority - b.priority)
+        .map((rule: Schema) => `${rule.access} ${rule.sourceAddressPrefix ?? rule.sourceAddressPrefixes.join("+")}`);
+    });
+
+test("applications reach every node's JSON-RPC only if the deployment names their addresses", () => {
+  const listPortMappings = (resources: Schema[]): string[] =>
+    resources.flatMap(({ properties }) => properties.source?.script.match(/[\w.:]*8545:8545/) ?? []);
+
+  const template = makeFiles()["county/mainTemplate.json"];
+  const closed = evaluateResources(template);
+  assert.deepEqual(listPortMappings(closed), Array(3).fill("127.0.0.1:8545:8545"));
+  assert.deepEqual(listRpcRules(closed), Array(3).fill(["Deny 192.0.2.1", "Deny VirtualNetwork"]));
+
+  const values = { applicationAddresses: "203.0.113.7, 10.200.0.0/24" };
+  const allowed = "Allow 203.0.113.7+10.200.0.0/24";
+  const open = evaluateResources(template, values);
+  assert.deepEqual(listPortMappings(open), Array(3).fill("8545:8545"));
+  assert.deepEqual(listRpcRules(open), Array(3).fill([allowed, "Deny VirtualNetwork"]));
+  assert.deepEqual(
+    listRpcRules(evaluateResources(makeFiles(true)["county/mainTemplate.json"], values)),
+    Array(3).fill([allowed, "Allow 10.0.200.0/28", "Deny VirtualNetwork"]),
+  );
+});
+
+test("misspelled regions are refused, and so is a member in two clouds", () => {
+  for (const region of ["usgovarizonna", "usgovtx", "usdodwest", "usgvovirginia", "texas", "eastuss", "east", "local"])
+    assert.throws(() => makeFiles(false, [region]), { code: "USAGE", message: /is not an Azure region/ }, region);
+  const publicRegions = "eastus2 westcentralus southeastasia northeurope centralindia australiacentral2 uaenorth";
+  for (const region of ["usdodeast", ...publicRegions.split(" ")]) makeFiles(false, [region]);
+
+  assert.throws(() => makeFiles(false, ["usgovvirginia", "usgovtexas", "eastus"]), {
+    code: "USAGE",
+    message: /^county has nodes in Azure Government \(usgovvirginia\) and in Azure's public cloud \(eastus\)/,
+  });
+  const apart = makeFiles(false, ["usgovtexas", "usgovtexas", "usgovtexas", "eastus", "eastus", "westus"]);
+  assert.ok("court/mainTemplate.json" in apart, "each member may choose its own cloud");
 });
 
 test("every security group lets the operator's address reach SSH, for the tunnel to a node", () => {
@@ -326,12 +428,10 @@ test("the notary knows a node in each of its member's regions, and only it reach
     const { network, subnet } = placeOf(node);
     assert.ok(hasRoute(notary.network, network), `to ${node}`);
     assert.ok(hasRoute(network, notary.network), `from ${node}`);
-    const rules = find("networkSecurityGroups", subnet.networkSecurityGroup.id.split("/").at(-1))
-      .securityRules.map(({ properties }: Schema) => properties)
-      .filter((rule: Schema) => rule.destinationPortRange === "8545")
-      .sort((a: Schema, b: Schema) => a.priority - b.priority)
-      .map((rule: Schema) => `${rule.access} ${rule.sourceAddressPrefix}`);
-    assert.deepEqual(rules, [`Allow ${notary.subnet.addressPrefix}`, "Deny VirtualNetwork"]);
+    const group = resources.filter(({ type, name }) => subnet.networkSecurityGroup.id === `${type}/${name}`);
+    assert.deepEqual(listRpcRules(group), [
+      ["Deny 192.0.2.1", `Allow ${notary.subnet.addressPrefix}`, "Deny VirtualNetwork"],
+    ]);
     assert.match(scriptOf(node), /-p'? '?8545:8545/);
   }
   assert.doesNotMatch(JSON.stringify(makeFiles()), /Peerings|-p'? '?8545:8545/, "without a notary nothing is opened");

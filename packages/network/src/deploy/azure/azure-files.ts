@@ -8,7 +8,7 @@ import type { KeyFile, NetworkDeployment } from "../deployment.ts";
 import { aliasesOf, assignMachines, type Machine, mergeIntoFolder, toJson, toPublicFiles } from "../machines.ts";
 import { dashboardOf } from "../monitoring.ts";
 import { renderShellScript } from "../shell-script.ts";
-import { checkRegion, isGovernment } from "./arm-resources.ts";
+import { checkOneCloud, checkRegion, isGovernment } from "./azure-regions.ts";
 import { createMemberTemplate } from "./member-template.ts";
 import { formatNodeScript } from "./node-machine.ts";
 import { chooseNotaryNodes } from "./notary-nodes.ts";
@@ -35,6 +35,10 @@ export function generateAzureFiles(
   const folders = plan.members.map(({ name, range }, position) => {
     const memberMachines = azureMachines.filter(({ member }) => member === name);
     if (memberMachines.length === 0) return undefined;
+    checkOneCloud(
+      name,
+      memberMachines.map(({ region }) => region),
+    );
     const rangeNumber = range ?? position;
     const { nearby, distant } = chooseNotaryNodes(withNotary ? memberMachines : [], rangeNumber, hasNotaryFailover);
     const notaryNodes = [...nearby, ...distant];
@@ -61,15 +65,16 @@ export function generateAzureFiles(
       distantNodes: distant,
     };
     const files = {
-      "mainTemplate.json": toJson(createMemberTemplate({ rangeNumber, nodes, keys, notary: notaryPlacement })),
+      "mainTemplate.json": toJson(createMemberTemplate({ rangeNumber, nodes, notary: notaryPlacement })),
       "createUiDefinition.json": toJson(createPortalForm(nodes, keys, notaryPlacement)),
+      "deploy.sh": formatDeployScript(name, memberMachines, withNotary),
       "keys.sh": formatKeysScript(keys, notary?.key),
       "backup.sh": formatBackupScript(memberMachines, withNotary),
       "dashboard.json": dashboard,
     };
     return mergeIntoFolder(name, toPublicFiles(files), deployment.extraFiles?.("azure", memberMachines));
   });
-  const note = `A member's template is deployed at ${portalLink(azureMachines[0]?.region ?? "", filesUrl)}`;
+  const note = `A member can instead deploy its template in Azure's portal, at ${portalLink(azureMachines[0]?.region ?? "", filesUrl)}`;
   return { ...mergeIntoFolder("", ...folders), note: [...warnings, note].join("\n") };
 }
 
@@ -90,6 +95,19 @@ function azureDnsNameOf({ id }: Pick<NetworkDeployment, "id">, { name, region }:
   checkRegion(region, `for ${name} in network.yaml`);
   const domain = isGovernment(region) ? "cloudapp.usgovcloudapi.net" : "cloudapp.azure.com";
   return `ledger-${id}-${name}.${region}.${domain}`;
+}
+
+function formatDeployScript(member: string, machines: readonly Machine[], withNotary: boolean): string {
+  const region = machines[0]?.region ?? "";
+  return renderShellScript("azure-deploy.sh", {
+    MEMBER: member,
+    REGION: region,
+    CLOUD: isGovernment(region) ? "AzureUSGovernment" : "AzureCloud",
+    DNS_LABELS: machines.map(({ host }) => `"${host.split(".")[0]}"`).join(", "),
+    PREPARE_NOTARY: withNotary
+      ? renderShellScript("azure-deploy-notary.sh")
+      : '[ -z "$package" ] || fail "These files have no notary, so they take no package."',
+  });
 }
 
 function formatKeysScript(keys: readonly KeyFile[], account: Omit<KeyFile, "name"> | undefined): string {

@@ -2,30 +2,28 @@
  * An Azure Resource Manager template for one member's nodes, in Azure Government or the public cloud. Each node gets a
  * virtual machine with its own disk and a fixed DNS name for the other members. Its key is in the member's Key Vault.
  */
-import type { KeyFile } from "../deployment.ts";
 import { type Machine, publicPortsOf } from "../machines.ts";
 import {
-  builtInRoleIds,
-  clientIdOf,
+  applicationParameters,
+  applicationPlaceholders,
+  createApplicationRule,
+  findApplicationPort,
+} from "./application-access.ts";
+import {
   createArmTemplate,
-  createIdentityResource,
   createNetworkResource,
-  createRoleResource,
-  createSecretResource,
   createSecurityGroupResource,
-  createVaultResource,
+  createSizeParameter,
   type FirewallRule,
   fillPlaceholders,
-  identityIdOf,
   interfaceIdOf,
   networkNameOf,
   operatorRule,
-  resourceIdOf,
   securityGroupIdOf,
-  vaultIdOf,
-  vaultUriOf,
+  sizeExpressionOf,
 } from "./arm-resources.ts";
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
+import { createKeyResources, keyDependenciesOf, keyPlaceholdersOf, nodeIdentityOf } from "./key-vaults.ts";
 import { formatNotaryScript, type NotaryOnAzure } from "./notary-machine.ts";
 import { createPeerings } from "./notary-nodes.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
@@ -36,20 +34,19 @@ import {
   cloudInitConfig,
   createMachineParameters,
   createMachineResources,
-  identityPlaceholder,
   machineSizes,
   scriptIdOf,
-  vaultPlaceholder,
 } from "./virtual-machine.ts";
+
+interface NodeOnAzure extends Machine {
+  readonly scriptExpression: string;
+  readonly privateAddress: string | undefined;
+}
 
 export interface MemberOnAzure {
   /** The member's number, which determines its address ranges. */
   readonly rangeNumber: number;
-  readonly nodes: readonly (Machine & {
-    readonly scriptExpression: string;
-    readonly privateAddress: string | undefined;
-  })[];
-  readonly keys: readonly KeyFile[];
+  readonly nodes: readonly NodeOnAzure[];
   /** If set, a notary with its portal and storage is deployed too. It runs in the first node's region. */
   readonly notary: (NotaryOnAzure & Required<Pick<NotaryOnAzure, "ledgerAccess" | "distantNodes">>) | undefined;
 }
@@ -67,6 +64,8 @@ const memberParameters = {
     metadata: { description: "Name of a new key vault. Must be unique across Azure." },
   },
   ...createMachineParameters(machineSizes.withNodes),
+  nodeDiskGib: createSizeParameter("each node's data disk"),
+  backupDiskGib: createSizeParameter("each node's backup disk"),
   ...alertParameters,
   nodeKeys: {
     type: "secureObject",
@@ -74,75 +73,18 @@ const memberParameters = {
   },
 };
 
-const vaultNameExpression = "parameters('vaultName')";
-
-/** The identity that all nodes had in earlier templates. Only the machines of `earlierMachines` still use it. */
-const sharedIdentity = "ledger-nodes";
-const isEarlierMachineExpression = (name: string): string => `contains(parameters('earlierMachines'), '${name}')`;
-
-const secretIdOf = (name: string): string =>
-  resourceIdOf("Microsoft.KeyVault/vaults/secrets", vaultNameExpression, name);
-
-/** A node's identity may read that node's keys, and no others. */
-function createKeyAccessResources(identity: string, { programs }: Machine): object[] {
-  const names = new Set(programs.flatMap(({ keys }) => keys.map(({ name }) => name)));
-  return [
-    createIdentityResource(identity, "[parameters('location')]"),
-    ...[...names].map((name) => createRoleResource(identity, builtInRoleIds.secrets, secretIdOf(name))),
-  ];
-}
-
-/**
- * The shared identity is always created, since Azure evaluates a reference to it even in a resource whose condition is
- * false.
- */
-function createSharedAccessResources(): object[] {
-  const role = createRoleResource(
-    sharedIdentity,
-    builtInRoleIds.secrets,
-    vaultIdOf(vaultNameExpression),
-    `guid(${vaultIdOf(vaultNameExpression)}, '${sharedIdentity}')`,
-  );
-  return [
-    createIdentityResource(sharedIdentity, "[parameters('location')]"),
-    { condition: "[not(empty(parameters('earlierMachines')))]", ...role },
-  ];
-}
+const firstAnchorOutput = {
+  type: "string",
+  value: "[format('Once that address works, run: attestry anchors --server {0}', parameters('publicUrl'))]",
+};
 
 export function createMemberTemplate(member: MemberOnAzure): object {
-  const { nodes, keys, notary } = member;
+  const { nodes, notary } = member;
   const regions = [...new Set(nodes.map(({ region }) => region))];
-  const secrets = keys.map(({ name }) => secretIdOf(name));
-  const machines = nodes.flatMap((node, index) => {
-    const previousNode = nodes[index - 1]; // one machine at a time, so that the network keeps running
-    const dataDiskGib = node.programs.reduce((sum, { resources }) => sum + resources.diskGib, 0);
-    const identity = `node-${node.name}`;
-    const clientId = `if(${isEarlierMachineExpression(node.name)}, ${clientIdOf(sharedIdentity)}, ${clientIdOf(identity)})`;
-    const machine = createMachineResources({
-      ...node,
-      region: plannedRegionOf(node.region),
-      subnet: "nodes",
-      dnsLabel: node.host.split(".")[0] ?? "",
-      identity,
-      dataDiskGib,
-      backupDiskGib: 4 * dataDiskGib,
-      scriptExpression: fillPlaceholders(node.name, {
-        [vaultPlaceholder]: vaultUriOf(vaultNameExpression),
-        [identityPlaceholder]: clientId,
-      }),
-      secretVariables: { ALERT_WEBHOOK: "alertWebhook" },
-      dependsOn: [
-        ...[identity, sharedIdentity].map(identityIdOf),
-        ...(previousNode === undefined
-          ? [vaultIdOf(vaultNameExpression), ...secrets]
-          : [scriptIdOf(previousNode.name)]),
-      ],
-    });
-    return [...createKeyAccessResources(identity, node), ...machine];
-  });
   return createArmTemplate({
     parameters: {
       ...memberParameters,
+      ...(findApplicationPort(nodes) !== undefined && applicationParameters),
       ...createPlannedRegionParameters(regions),
       ...(notary && createNotaryParameters(notary)),
     },
@@ -153,18 +95,36 @@ export function createMemberTemplate(member: MemberOnAzure): object {
       ...(notary && { notaryScript: formatNotaryScript(notary) }),
     },
     resources: [
-      createVaultResource(vaultNameExpression, "[parameters('location')]"),
-      ...keys.map(({ name }) => createSecretResource(vaultNameExpression, name, `[parameters('nodeKeys')['${name}']]`)),
-      ...createSharedAccessResources(),
+      ...createKeyResources(nodes),
       ...regions.flatMap((region, index) => createRegionNetworkResources(region, index, member)),
-      ...machines,
+      ...nodes.flatMap((node, index) => createNodeResources(node, nodes[index - 1])),
       ...createMemberNotaryResources(member),
       ...createAlertResources([...nodes.map(({ name }) => name), ...(notary ? ["notary"] : [])]),
     ],
     outputs: {
       nodes: { type: "array", value: nodes.map(({ name, host }) => ({ name, host })) },
-      ...(notary && notaryOutputs),
+      ...(notary && { ...notaryOutputs, firstAnchor: firstAnchorOutput }),
     },
+  });
+}
+
+/** @param previousNode Machines are updated one at a time, so that the network keeps running. */
+function createNodeResources(node: NodeOnAzure, previousNode: NodeOnAzure | undefined): object[] {
+  const dataDiskGib = node.programs.reduce((sum, { resources }) => sum + resources.diskGib, 0);
+  return createMachineResources({
+    ...node,
+    region: plannedRegionOf(node.region),
+    subnet: "nodes",
+    dnsLabel: node.host.split(".")[0] ?? "",
+    identity: nodeIdentityOf(node),
+    dataDiskGib: sizeExpressionOf("nodeDiskGib", dataDiskGib),
+    backupDiskGib: sizeExpressionOf("backupDiskGib", 4 * dataDiskGib),
+    scriptExpression: fillPlaceholders(node.name, {
+      ...keyPlaceholdersOf(node),
+      ...(findApplicationPort([node]) !== undefined && applicationPlaceholders),
+    }),
+    secretVariables: { ALERT_WEBHOOK: "alertWebhook" },
+    dependsOn: [...keyDependenciesOf(node), ...(previousNode ? [scriptIdOf(previousNode.name)] : [])],
   });
 }
 
@@ -179,46 +139,57 @@ function createMemberNotaryResources({ nodes, notary }: MemberOnAzure): object[]
   return [...peerings.resources, ...createNotaryResources(notary, plannedRegionOf(notary.region), peerings.ids)];
 }
 
-/**
- * Other members' addresses are not known before they deploy, so the firewall rules allow any source address. The node
- * programs themselves decide which peers to accept.
- */
-function createRegionNetworkResources(
-  region: string,
-  index: number,
-  { rangeNumber, nodes, notary }: MemberOnAzure,
-): object[] {
+const notaryRangeOf = (rangeNumber: number): string => `10.${rangeNumber}.200.0/28`;
+
+function createRegionNetworkResources(region: string, index: number, member: MemberOnAzure): object[] {
   const name = networkNameOf(region);
-  const publicPorts = new Set(
-    nodes.flatMap(({ programs }) => programs.flatMap(publicPortsOf)).map((port) => port.number),
-  );
-  const rules = [...publicPorts].map(
-    (port): FirewallRule => ({ name: `members-${port}`, sourceAddress: "Internet", port }),
-  );
-  const ranges = [`10.${rangeNumber}.${index}.0/24`];
+  const ranges = [`10.${member.rangeNumber}.${index}.0/24`];
   const subnets: object[] = [
     {
       name: "nodes",
       properties: { addressPrefix: ranges[0], networkSecurityGroup: { id: `[${securityGroupIdOf(name)}]` } },
     },
   ];
-  const notaryRange = `10.${rangeNumber}.200.0/28`;
-  const createNotaryRules = (port: number): FirewallRule[] => [
-    { name: "notary", sourceAddress: notaryRange, port },
-    { name: "others", sourceAddress: "VirtualNetwork", port, access: "Deny" },
-  ];
-  if (notary?.region === region) {
-    ranges.push(notaryRange);
-    subnets.push(createNotarySubnet(notaryRange));
-    rules.push(...createNotaryRules(notary.ledgerAccess.port));
+  if (member.notary?.region === region) {
+    ranges.push(notaryRangeOf(member.rangeNumber));
+    subnets.push(createNotarySubnet(notaryRangeOf(member.rangeNumber)));
   }
-  rules.push(operatorRule);
-  // These come last, so that the rules of existing deployments keep their priorities.
-  if (notary?.distantNodes.some((node) => node.region === region))
-    rules.push(...createNotaryRules(notary.ledgerAccess.port));
+
   const azureRegion = plannedRegionOf(region);
   return [
-    createSecurityGroupResource(name, `[${azureRegion.location}]`, rules),
+    createSecurityGroupResource(name, `[${azureRegion.location}]`, listFirewallRules(region, member)),
     createNetworkResource(azureRegion, ranges, subnets, name),
   ];
+}
+
+/**
+ * Other members' addresses are not known before they deploy, so the firewall rules allow any source address. The node
+ * programs themselves decide which peers to accept. Add a new rule last, so that existing rules keep their priorities.
+ */
+function listFirewallRules(region: string, { rangeNumber, nodes, notary }: MemberOnAzure): FirewallRule[] {
+  const publicPorts = new Set(
+    nodes.flatMap(({ programs }) => programs.flatMap(publicPortsOf)).map((port) => port.number),
+  );
+  const rules = [...publicPorts].map(
+    (port): FirewallRule => ({ name: `members-${port}`, sourceAddress: "Internet", port }),
+  );
+  const denyOthers = (port: number): FirewallRule => ({
+    name: "others",
+    sourceAddress: "VirtualNetwork",
+    port,
+    access: "Deny",
+  });
+  const admitNotary = (port: number): FirewallRule[] => [
+    { name: "notary", sourceAddress: notaryRangeOf(rangeNumber), port },
+    denyOthers(port),
+  ];
+
+  if (notary?.region === region) rules.push(...admitNotary(notary.ledgerAccess.port));
+  rules.push(operatorRule);
+  if (notary?.distantNodes.some((node) => node.region === region)) rules.push(...admitNotary(notary.ledgerAccess.port));
+
+  const applicationPort = findApplicationPort(nodes);
+  if (applicationPort === undefined) return rules;
+  if (notary === undefined) rules.push(denyOthers(applicationPort));
+  return [...rules, createApplicationRule(applicationPort)];
 }

@@ -3,7 +3,7 @@ import { dirname } from "node:path/posix";
 import { createTimerMonitoring } from "../backup/backup-alerts.ts";
 import { createSystemdBackupCommands } from "../backup/backup-script.ts";
 import { backupFolder, generateTimerFiles } from "../backup/backup-timer.ts";
-import type { KeyFile, MetricsSpec, NodeProgram } from "../deployment.ts";
+import type { KeyFile, MetricsSpec, NodeProgram, ProgramPort } from "../deployment.ts";
 import {
   containerLayoutOf,
   formatHostsCommands,
@@ -16,6 +16,7 @@ import {
 } from "../machines.ts";
 import { generateMonitoringFiles, scrapeTargetsOf } from "../monitoring.ts";
 import { renderShellScript } from "../shell-script.ts";
+import { bindPrefixPlaceholder, isApplicationPort } from "./application-access.ts";
 import { formatConfigureScript, formatSecretsScript } from "./virtual-machine.ts";
 
 export interface NodeScriptOptions {
@@ -81,10 +82,9 @@ function formatStartScript(program: NodeProgram, notaryAccessPort: number | unde
   const { command, arguments: args, environment = {} } = program.configure(layout);
   const configFolder = `/run/ledger/${name}`;
   const dataFolder = `/srv/ledger/${product}`;
-  const portMappings = program.ports.flatMap((port) => {
-    const bindPrefix = port.reachableBy === "members" || port.number === notaryAccessPort ? "" : "127.0.0.1:";
-    return port.reachableBy === "node" ? [] : [`${bindPrefix}${port.number}:${port.number}/tcp`];
-  });
+  const portMappings = program.ports
+    .filter(({ reachableBy }) => reachableBy !== "node")
+    .map((port) => `${bindPrefixOf(port, notaryAccessPort)}${port.number}:${port.number}/tcp`);
   const options = [
     ...["--name", `ledger-${product}`, "--network", "ledger", "--network-alias", name, "--log-driver", "local"],
     ...(container.user === undefined ? [] : ["--user", String(container.user)]),
@@ -109,6 +109,12 @@ function formatStartScript(program: NodeProgram, notaryAccessPort: number | unde
     USER: container.user ?? 0,
     ARGUMENTS: [...options, container.image, ...args].map(shellQuote).join(" "),
   });
+}
+
+/** Docker publishes a port on all of the machine's addresses, unless the prefix names one. */
+function bindPrefixOf(port: ProgramPort, notaryAccessPort: number | undefined): string {
+  if (port.reachableBy === "members" || port.number === notaryAccessPort) return "";
+  return isApplicationPort(port) ? bindPrefixPlaceholder : "127.0.0.1:";
 }
 
 /** Shell lines that fetch a key into a file. The script that includes them must begin with `formatSecretsScript`. */

@@ -1,4 +1,5 @@
 /** The template's parameters for a notary. Their descriptions are what Azure's plain form shows. */
+import { createSizeParameter } from "./arm-resources.ts";
 import type { NotaryOnAzure } from "./notary-machine.ts";
 import { storageRedundancyOf } from "./notary-storage.ts";
 import { listNoticeSecrets } from "./notice-secrets.ts";
@@ -83,6 +84,8 @@ const commonParameters = {
   databaseName: stringParameter("Change it only for a restore, which needs an empty database.", {
     defaultValue: "attestry",
   }),
+  databaseGib: createSizeParameter("the database"),
+  notaryDiskGib: createSizeParameter("the notary's data disk"),
   // Parameter files of earlier versions lack it, and their servers must keep their standby.
   databaseStandby: stringParameter("For postgresql: a second server that takes over, and is billed like the first.", {
     defaultValue: "yes",

@@ -18,6 +18,7 @@ import {
   operatorRule,
   publicAddressIdOf,
   resourceIdOf,
+  sizeExpressionOf,
   vaultIdOf,
   vaultUriOf,
 } from "./arm-resources.ts";
@@ -105,7 +106,7 @@ export function createNotaryResources(
     ...createMachineResources({
       ...names,
       region,
-      dataDiskGib: 64,
+      dataDiskGib: sizeExpressionOf("notaryDiskGib", 64),
       scriptExpression,
       secretVariables: { PACKAGE_URL: "packageUrl", RESTORE_OPTIONS: "restoreOptions", START_OPTIONS: "startOptions" },
       dependsOn: [

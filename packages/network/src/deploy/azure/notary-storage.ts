@@ -5,12 +5,13 @@ import {
   clientIdOf,
   createRoleResource,
   identityIdOf,
-  isGovernment,
   networkIdOf,
   publicAddressIdOf,
   resourceIdOf,
+  sizeExpressionOf,
   subnetIdOf,
 } from "./arm-resources.ts";
+import { isGovernment } from "./azure-regions.ts";
 import type { AzureRegion } from "./region-parameters.ts";
 
 const notaryNameExpression = "parameters('notaryName')";
@@ -140,7 +141,8 @@ export function createDatabaseResources(region: AzureRegion): object[] {
       location: `[${region.location}]`,
       dependsOn: [`[${sqlId}]`],
       sku: { name: "GP_Gen5_2" },
-      properties: {},
+      // Without a size, an existing database keeps the size that it has, and a new one gets 32 GB.
+      properties: `[if(equals(parameters('databaseGib'), 0), createObject(), createObject('maxSizeBytes', mul(parameters('databaseGib'), ${2 ** 30})))]`,
     },
     {
       type: "Microsoft.Sql/servers/firewallRules",
@@ -161,7 +163,7 @@ export function createDatabaseResources(region: AzureRegion): object[] {
         // Without one, an existing server keeps its password.
         administratorLoginPassword:
           "[if(empty(parameters('databasePassword')), null(), parameters('databasePassword'))]",
-        storage: { storageSizeGB: 128 },
+        storage: { storageSizeGB: sizeExpressionOf("databaseGib", 128) },
         // Only the Virginia region offers a standby in another zone. Both kinds of standby are synchronous.
         highAvailability: {
           mode: `[if(equals(parameters('databaseStandby'), 'yes'), if(equals(${region.location}, 'usgovvirginia'), 'ZoneRedundant', 'SameZone'), 'Disabled')]`,

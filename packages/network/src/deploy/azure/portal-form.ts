@@ -1,5 +1,7 @@
 /** The form that the Azure portal shows for a template (createUiDefinition.json). */
 import type { KeyFile } from "../deployment.ts";
+import type { Machine } from "../machines.ts";
+import { findApplicationPort } from "./application-access.ts";
 import type { NotaryOnAzure } from "./notary-machine.ts";
 import { storageRedundancyOf } from "./notary-storage.ts";
 import { listNoticeSecrets } from "./notice-secrets.ts";
@@ -8,12 +10,13 @@ import { machineSizes } from "./virtual-machine.ts";
 
 /** A notary alone has no `nodes` and no `keys`. */
 export function createPortalForm(
-  nodes: readonly { readonly region: string }[],
+  nodes: readonly Machine[],
   keys: readonly KeyFile[],
   notary: NotaryOnAzure | undefined,
 ): object {
   const keyPairExpressions = keys.map(({ name }, index) => `'"${name}":"', steps('keys').key${index + 1}, '"'`);
   const hasNodes = keys.length > 0;
+  const hasApplications = findApplicationPort(nodes) !== undefined;
   return {
     $schema: "https://schema.management.azure.com/schemas/0.1.2-preview/CreateUIDefinition.MultiVm.json#",
     handler: "Microsoft.Azure.CreateUIDef",
@@ -70,6 +73,7 @@ export function createPortalForm(
               message: "Such as 203.0.113.7 or 203.0.113.0/24.",
               required: false,
             }),
+            ...(hasApplications ? [createApplicationsBox()] : []),
             createTextBox("mail", "Who is told when a machine is down", {
               toolTip: "Azure Monitor sends a mail to this address.",
               regex: "^[^@ ]{1,64}@[^@ ]{3,250}$",
@@ -108,6 +112,9 @@ export function createPortalForm(
         ...(hasNodes && {
           ...createPlannedRegionOutputs(nodes.map(({ region }) => region)),
           vaultName: "[basics('vaultName')]",
+          nodeDiskGib: defaultSize,
+          backupDiskGib: defaultSize,
+          ...(hasApplications && { applicationAddresses: "[coalesce(steps('machines').applications, '')]" }),
           nodeKeys: `[parse(concat('{', ${keyPairExpressions.join(", ',', ")}, '}'))]`,
         }),
         ...(notary && createNotaryFormOutputs(notary)),
@@ -115,6 +122,16 @@ export function createPortalForm(
     },
   };
 }
+
+const defaultSize = "[int('0')]";
+
+const createApplicationsBox = (): object =>
+  createTextBox("applications", "Public IP addresses of your applications", {
+    toolTip: "The nodes' JSON-RPC is open to these addresses or ranges. Leave it empty to keep JSON-RPC closed.",
+    regex: "^([0-9]{1,3}([.][0-9]{1,3}){3}(/[0-9]{1,2})?(, ?|$)){0,100}$",
+    message: "Such as 203.0.113.7, 198.51.100.0/24",
+    required: false,
+  });
 
 const secretConstraints = {
   required: {
@@ -255,6 +272,8 @@ const createNotaryFormOutputs = ({ region, ledgerAccess, officeSettings }: Notar
   database: "[steps('notary').database]",
   databaseName: "attestry",
   databaseAdministrator: "attestry",
+  databaseGib: "[int('128')]",
+  notaryDiskGib: defaultSize,
   databaseStandby: ledgerAccess ? "yes" : "no",
   startOptions: "",
   restore: "no",

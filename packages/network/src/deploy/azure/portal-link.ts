@@ -1,6 +1,6 @@
 /** The address at which Azure's portal offers a template for deployment. */
 import { AttestryError } from "@attestry/core";
-import { isGovernment } from "./arm-resources.ts";
+import { isGovernment } from "./azure-regions.ts";
 
 /**
  * @param filesUrl the folder in which the portal can read the template and its form. Without it, the page on which

@@ -1,7 +1,8 @@
 /** The template and the form for a notary without ledger nodes. */
 import { toJson } from "../machines.ts";
-import { checkRegion, createArmTemplate, createNetworkResource } from "./arm-resources.ts";
+import { createArmTemplate, createNetworkResource } from "./arm-resources.ts";
 import { alertParameters, createAlertResources } from "./azure-alerts.ts";
+import { checkRegion } from "./azure-regions.ts";
 import { formatNotaryScript, type OfficeSettings } from "./notary-machine.ts";
 import { createNotaryParameters } from "./notary-parameters.ts";
 import { createNotaryResources, createNotarySubnet, notaryOutputs } from "./notary-resources.ts";
@@ -46,6 +47,7 @@ export function formatParameterFile(
     adminPublicKey: "",
     database: "postgresql",
     databaseName: "attestry",
+    databaseGib: 128,
     databaseStandby: "no",
     entraApplication: "",
     operatorAddress: "",

@@ -31,10 +31,10 @@ export interface VirtualMachine {
   /** The machine's security group, if its subnet has none. */
   readonly securityGroup?: string;
   readonly identity: string;
-  /** The size of the data disk, in GiB. */
-  readonly dataDiskGib: number;
-  /** The size in GiB of a second disk, which is attached at LUN 1. */
-  readonly backupDiskGib?: number;
+  /** An expression for the size of the data disk, in GiB. */
+  readonly dataDiskGib: string;
+  /** The same for a second disk, which is attached at LUN 1. */
+  readonly backupDiskGib?: string;
   /** A template expression that yields the deployment script. */
   readonly scriptExpression: string;
   /** The script's secret variables, each with the parameter that it comes from. */

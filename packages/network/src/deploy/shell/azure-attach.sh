@@ -20,3 +20,12 @@ if ! is_mounted; then
   echo "The data disk is not mounted at /srv. Attach it at LUN 0, and move to it whatever /srv holds." >&2
   exit 1
 fi
+# grow FOLDER lets the file system of a data disk fill that disk, which may have been enlarged.
+grow() {
+  device=$(findmnt --noheadings --output SOURCE --mountpoint "$1") || return 0
+  disk=$(lsblk --noheadings --nodeps --output PKNAME "$device")
+  # growpart returns 1 if the partition fills the disk already.
+  { [ -z "$disk" ] || growpart "/dev/$disk" 1 >/dev/null || [ $? = 1 ]; } && resize2fs "$device" >/dev/null 2>&1 && return
+  echo "The file system at $1 could not be enlarged. Run growpart and resize2fs on $device." >&2
+}
+for folder in /srv /srv/ledger /srv/notary; do grow "$folder"; done

@@ -10,6 +10,7 @@ jq -n '{ route: { receiver: "duty" }, receivers: [{ name: "duty", webhook_config
   install -m 0400 -o prometheus /dev/stdin /etc/ledger/monitoring/alertmanager.yml
 # A machine listed in earlierMachines has no backup disk until one is attached; its backups go to the system disk.
 mountpoint --quiet @BACKUPS@ || attach 1 @BACKUPS@ ledger-backups
+grow @BACKUPS@
 sh /etc/ledger/schedule.sh
 systemctl restart prometheus prometheus-node-exporter prometheus-alertmanager
 await_program() {

@@ -1,0 +1,26 @@
+# shellcheck shell=bash disable=SC2154 # part of azure-deploy.sh
+defaults+=("notaryName=notary$(random_hex 6)" database=azure-sql)
+if jq -e 'any(.properties | .provisioningState == "Succeeded" and .parameters.notaryName) | not' <<< "$deployments" > /dev/null; then
+  { is_given publicUrl && is_given tlsCertificate && { [ -n "$package" ] || is_given packageUrl || is_given notaryImage; }; } ||
+    fail "A new notary needs, for example: publicUrl=https://notary.county.gov tlsCertificate=@portal.pem package=attestry.tgz."
+  defaults+=(databaseGib=128)
+  if ! is_given passphrase; then
+    [ -s "$keys/notary.passphrase" ] || random_hex 24 > "$keys/notary.passphrase"
+    defaults+=("passphrase=@$keys/notary.passphrase")
+    echo "Keep a copy of $keys/notary.passphrase in a safe. Without it, the notary's keys and backups are lost." >&2
+  fi
+fi
+
+# The machine downloads the package from a private container, with a link that lasts a day.
+upload_package() {
+  local account url
+  account=package$(az group show --name "$group" --query id --output tsv | cksum | tr -d ' ')
+  az storage account create --resource-group "$group" --name "$account" --sku Standard_LRS --min-tls-version TLS1_2 \
+    --allow-blob-public-access false --output none
+  storage() { az storage "$@" --account-name "$account" --auth-mode key --only-show-errors; }
+  storage container create --name packages --output none
+  storage blob upload --container-name packages --name attestry.tgz --file "$package" --overwrite --output none
+  url=$(storage blob generate-sas --container-name packages --name attestry.tgz --permissions r --https-only --full-uri \
+    --expiry "$(jq -nr 'now + 86400 | todate')" --output tsv)
+  given+=("packageUrl=$url" notaryImage=)
+}
