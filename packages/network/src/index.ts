@@ -8,6 +8,7 @@ export {
   standaloneNotaryFiles as notaryOnAzure,
 } from "./deploy/azure/standalone-notary.ts";
 export { connectToChain } from "./evm/connect-evm-program.ts";
+export { assembleNetwork, prepareFounder } from "./founding.ts";
 export { installProgram, type ProgramName } from "./install/install-program.ts";
 export { listPinWarnings } from "./install/program-pins.ts";
 export { listKinds } from "./kind-registry.ts";

@@ -38,7 +38,7 @@ const toCanonicalJson = (value: unknown): string =>
 const signedBytesOf = ({ signature: _, ...fields }: JsonFields): Uint8Array =>
   encodeUtf8(`attestry network request\n${toCanonicalJson(fields)}`);
 
-const fingerprintOf = (fields: JsonFields): string =>
+export const fingerprintOf = (fields: JsonFields): string =>
   encodeHex(sha256(signedBytesOf(fields)))
     .slice(0, 32)
     .replace(/.{4}(?!$)/g, "$&-");

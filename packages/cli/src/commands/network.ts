@@ -5,6 +5,8 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools } from "../ledger/chain-for-tools.ts";
+import { addApprove } from "../network/approve-command.ts";
+import { addFounding } from "../network/founding-commands.ts";
 import { withInstallPrompt } from "../network/install-program.ts";
 import { addMembership } from "../network/membership-commands.ts";
 import { addFolderCommand, loadNetworkModule } from "../network/network-command.ts";
@@ -52,6 +54,7 @@ export function configure(command: Command): void {
     "Runs a ledger network for servers to anchor on. Each member has its own nodes and keys. More in docs/trust/networks.md.",
   );
   addNew(command);
+  addFounding(command);
   const upCommand = addFolderCommand(command, "up", "Starts the stopped nodes and waits until they produce blocks.");
   addExamplesHelp(upCommand, {
     "attestry network up consortium": "starts a trial's nodes; they run until you stop them",
@@ -73,6 +76,7 @@ export function configure(command: Command): void {
   setAction(downCommand, stopNodes);
 
   addMembership(command);
+  addApprove(command);
   const upgradeCommand = addFolderCommand(
     command,
     "upgrade",
@@ -209,7 +213,7 @@ async function upgradeNodes(
 }
 
 const nextSteps: Readonly<Record<string, string>> = {
-  azure: "each member deploys its mainTemplate.json, with the parameters that keys.sh prints.",
+  azure: "each member deploys from its own folder: bash deploy.sh FOLDER-OF-THE-NETWORK.",
   compose:
     "on one machine at a time: sh hosts.sh if there is one, docker compose up --detach, and as root sh schedule.sh for daily backups. Start each project on one machine only.",
   kubernetes:
@@ -253,7 +257,7 @@ async function writeFiles({ output }: CommandContext, options: FilesOptions, dir
   }
   if (result.written.length > 0)
     output.note(
-      `Next, ${nextSteps[options.for]} More in docs/trust/networks.md#run-a-ledger-network-on-real-machines.`,
+      `Next, ${nextSteps[options.for]} More in docs/trust/networks.md#${options.for === "azure" ? "on-azure" : "run-a-ledger-network-on-real-machines"}.`,
     );
   return 0;
 }

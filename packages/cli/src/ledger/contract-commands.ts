@@ -183,7 +183,7 @@ export async function resignRole(
   return 0;
 }
 
-function showDecision(change: ConsortiumAction | undefined, decision: Decision, output: Output): ExitCode {
+export function showDecision(change: ConsortiumAction | undefined, decision: Decision, output: Output): ExitCode {
   output.printJson({ ...decision, ...(change && { action: change }) });
   const { executed, approvals, members, id } = decision;
   output.line(

@@ -4,10 +4,10 @@ import type { VoteOutcome } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
-import { addOptions, type OptionsOf, required } from "../option-table.ts";
-import { parseWholeNumber } from "../settings/cli-settings.ts";
+import { addOptions, type OptionsOf } from "../option-table.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { describeFilesStep } from "./describe-files-step.ts";
+import { memberFlags, parseMemberOptions } from "./member-options.ts";
 import { addFolderCommand, loadNetworkModule } from "./network-command.ts";
 
 interface FileOptions {
@@ -15,11 +15,7 @@ interface FileOptions {
 }
 
 const joinFlags = {
-  "--member <name>": required("your organization"),
-  "--nodes <n>": "number of your nodes (default: one for each host, or else for each region)",
-  "--region <names>": "the nodes' regions, comma-separated (default: on this machine)",
-  "--host <names>": "the nodes' host names, comma-separated; not for trials on one machine",
-  "--outbound <addresses>": "in a cluster or behind NAT: the IPv4 addresses that their connections come from",
+  ...memberFlags,
   "--out <file>": "where to write the request (default: request.json in the new folder)",
   "--json": "print one JSON object",
 };
@@ -121,16 +117,10 @@ async function joinNetwork(
   dir: string,
 ): Promise<ExitCode> {
   const requestPath = resolve(options.out ?? join(dir, "request.json"));
-  const hosts = options.host?.split(",").map((name) => name.trim());
-  const defaultNodeCount = hosts?.length ?? options.region?.split(",").length ?? 1;
   const fingerprint = await (await loadNetworkModule()).joinNetwork({
     invitation: resolve(invitation),
     path: resolve(dir),
-    member: options.member,
-    nodes: parseWholeNumber(options.nodes ?? String(defaultNodeCount), "--nodes", 1, 50),
-    region: options.region,
-    hosts,
-    outbound: options.outbound?.split(","),
+    ...parseMemberOptions(options),
     request: requestPath,
   });
   output.printJson({ folder: resolve(dir), request: requestPath, fingerprint });

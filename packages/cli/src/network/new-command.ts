@@ -11,6 +11,7 @@ import { parseWholeNumber } from "../settings/cli-settings.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
 import { canPrompt, withPrompts } from "../terminal/prompts.ts";
 import { describeFilesStep } from "./describe-files-step.ts";
+import { describeMembers } from "./member-options.ts";
 import { loadNetworkModule } from "./network-command.ts";
 
 const flags = {
@@ -128,9 +129,7 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
     warning,
     programWarnings,
   });
-  for (const { name, nodes } of plan.members) {
-    output.line(`${name}: ${nodes.map((node) => `${node.name} (${node.region})`).join(", ")}`);
-  }
+  for (const line of describeMembers(plan)) output.line(line);
   const regions = new Set(nodesOf(plan).map(({ region }) => region));
   if (regions.size < new Set(splitNames(options.regions ?? "")).size) {
     output.note(
@@ -149,7 +148,8 @@ async function newNetwork({ output }: CommandContext, cliOptions: Options, dir: 
   if (plan.members.length > 1) {
     output.note(
       "This is a trial: the keys of all these members are in this folder, so its holder can sign for them all. " +
-        "For real use, name only your own organization in --members, and add each other one with attestry network invite.",
+        "For real use, each founder runs attestry network prepare. Or name only your own organization in --members, " +
+        "and add each other one with attestry network invite.",
     );
   } else if (!isForTrials)
     output.note(`Once it runs, add the other members: attestry network invite ${quotePath(dir)}`);

@@ -60,7 +60,7 @@ function createEvmNetworkLedger(
       if (registered) return ledger.open(log);
       const voteSummary =
         proposal === undefined ? "" : ` ${proposal.approvals} of ${proposal.members} members have approved.`;
-      const approveCommand = `attestry ledger approve ${proposal?.id ?? "…"} --ledger URL --contract ${contract} --key DIR/keys/MEMBER/account.key`;
+      const approveCommand = `attestry network approve DIR ${proposal?.id ?? "…"}`;
       const message = `The network's members have yet to accept this server's log.${voteSummary} Each other member runs: ${approveCommand}`;
       throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "log-unknown" } });
     },

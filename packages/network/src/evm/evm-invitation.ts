@@ -35,7 +35,6 @@ const invitationSchema = looseObject({
   cards: v.array(cardSchema),
   peers: v.array(peerSchema),
 });
-const requestSchema = looseObject({ chainId: v.number(), card: cardSchema });
 
 const namesOf = (items: readonly { readonly name: string }[]): string => items.map(({ name }) => name).join();
 
@@ -51,8 +50,13 @@ export function parseInvitation(fields: JsonFields, members: NetworkPlan["member
 
 /** @throws USAGE_FILE */
 export function parseJoinRequest(fields: JsonFields, member: PlanMember): JoinRequest {
-  const parsedRequest = checkFields(fields, requestSchema);
-  if (parsedRequest.card.name !== member.name || namesOf(parsedRequest.card.nodes) !== namesOf(member.nodes))
-    throw malformedFileError();
-  return parsedRequest;
+  const { chainId } = checkFields(fields, looseObject({ chainId: v.number() }));
+  return { chainId, card: parseMemberCard(fields, member) };
+}
+
+/** Parses the field `card`, which must name this member and its nodes. @throws USAGE_FILE */
+export function parseMemberCard(fields: JsonFields, member: PlanMember): EvmMemberCard {
+  const { card } = checkFields(fields, looseObject({ card: cardSchema }));
+  if (card.name !== member.name || namesOf(card.nodes) !== namesOf(member.nodes)) throw malformedFileError();
+  return card;
 }

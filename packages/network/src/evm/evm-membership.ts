@@ -52,19 +52,17 @@ export const requestSigner: RequestSigner = {
 };
 
 /**
- * Refuses a member's card (its public keys and addresses) that names another member's validator. The member could
+ * False for a member's card (its public keys and addresses) that names another member's validator. The member could
  * otherwise have that validator voted out later, by claiming to replace it.
- * @throws USAGE
  */
-function checkAddresses({ cards }: EvmNetwork, card: EvmMemberCard): void {
+export function hasOwnAddresses(cards: readonly EvmMemberCard[], card: EvmMemberCard): boolean {
   const addressesOf = ({ account, nodes, replaced = [] }: EvmMemberCard): string[] =>
     [account, ...nodes.map(({ validator }) => validator), ...replaced].map((address) => address.toLowerCase());
   const otherMembersAddresses = new Set(cards.filter(({ name }) => name !== card.name).flatMap(addressesOf));
   const keysMatchAddresses = card.nodes.every(
     ({ id, validator }) => publicKeyToAddress(`0x04${id}`).toLowerCase() === validator.toLowerCase(),
   );
-  if (keysMatchAddresses && !addressesOf(card).some((address) => otherMembersAddresses.has(address))) return;
-  throw new AttestryError("USAGE", `The request of ${card.name} names a key that is not its own. Nothing was voted.`);
+  return keysMatchAddresses && !addressesOf(card).some((address) => otherMembersAddresses.has(address));
 }
 
 export interface VotingContext {
@@ -93,7 +91,8 @@ export async function acceptEvmMember(
   if (evmSettingsOf(network.plan).chainId !== chainId) {
     throw new AttestryError("USAGE", `${member.name} asks to join another network: chain ${chainId}.`);
   }
-  checkAddresses(network, card);
+  if (!hasOwnAddresses(network.cards, card))
+    throw new AttestryError("USAGE", `The request of ${card.name} names a key that is not its own. Nothing was voted.`);
   const existingCard = network.cards.find(({ name }) => name === member.name);
   if (existingCard !== undefined && existingCard.account !== card.account) {
     const message = `There is a member ${member.name} already, with another account. Ask it whether this request is its own.`;

@@ -106,7 +106,7 @@ function formatDeployScript(member: string, machines: readonly Machine[], withNo
     DNS_LABELS: machines.map(({ host }) => `"${host.split(".")[0]}"`).join(", "),
     PREPARE_NOTARY: withNotary
       ? renderShellScript("azure-deploy-notary.sh")
-      : '[ -z "$package" ] || fail "These files have no notary, so they take no package."',
+      : '[ -z "$package$administrator" ] || fail "These files have no notary. Write them with --with-notary."',
   });
 }
 

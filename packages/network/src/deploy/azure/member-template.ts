@@ -75,7 +75,8 @@ const memberParameters = {
 
 const firstAnchorOutput = {
   type: "string",
-  value: "[format('Once that address works, run: attestry anchors --server {0}', parameters('publicUrl'))]",
+  value:
+    "[format('A minute after the first invitation, check that it is final: attestry anchors --server {0}', parameters('publicUrl'))]",
 };
 
 export function createMemberTemplate(member: MemberOnAzure): object {

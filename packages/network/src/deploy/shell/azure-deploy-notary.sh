@@ -24,3 +24,10 @@ upload_package() {
     --expiry "$(jq -nr 'now + 86400 | todate')" --output tsv)
   given+=("packageUrl=$url" notaryImage=)
 }
+
+# On a new notary, the invitation is the log's first entry, and so causes the first anchor.
+invite_administrator() {
+  az vm run-command invoke --resource-group "$group" --name notary --command-id RunShellScript --output json \
+    --scripts "attestry staff invite --role administrator -- $(jq -nr --arg name "$administrator" '$name | @sh')" |
+    jq -r '.value[].message'
+}

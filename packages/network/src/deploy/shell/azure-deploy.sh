@@ -1,8 +1,11 @@
 #!/bin/bash
 # Deploys this member's template, or deploys the template again. Needs az, jq and the role Owner.
 #   bash deploy.sh FOLDER-OF-THE-NETWORK [NAME=VALUE…]
-# NAME is a parameter of mainTemplate.json, or "group" for a first deployment's resource group, or "package" for a file
-# attestry-VERSION.tgz. A VALUE like @portal.pem is read from that file. Other parameters keep their last value.
+# NAME is a parameter of mainTemplate.json. Other parameters keep their last value. A VALUE like @portal.pem is read from
+# that file. Three more names are this script's own:
+#   group          the resource group of a first deployment
+#   package        the file attestry-VERSION.tgz, for a new notary or an upgrade
+#   administrator  a person who gets a link to sign in to the notary
 set -euo pipefail
 umask 077
 fail() { echo "$* Nothing was deployed." >&2 && exit 1; }
@@ -14,11 +17,12 @@ keys=${1:?Name the folder of the network.}/keys/@MEMBER@
 node_keys=$(sh "$here/keys.sh" "$1") || fail "$1 lacks the keys of @MEMBER@."
 shift
 
-group='' package='' given=()
+group='' package='' administrator='' given=()
 for argument; do
   name=${argument%%=*} value=${argument#*=}
   case $argument in
     group=*) group=$value ;;
+    administrator=*) administrator=$value ;;
     package=*)
       package=$value
       tar -tzf "$package" > /dev/null || fail "$package is not a package (.tgz)."
@@ -70,3 +74,4 @@ echo "Deploying to the resource group $group of $(az account show --query name -
 az deployment group create --resource-group "$group" --template-file "$template" --no-prompt --output json \
   --parameters "${defaults[@]}" @<(echo "$last_values") @<(echo "$node_keys") ${given[@]+"${given[@]}"} |
   jq -r '.properties.outputs | to_entries[] | "\(.key): \(.value.value | strings // tojson)"'
+[ -z "$administrator" ] || invite_administrator
