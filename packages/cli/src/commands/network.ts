@@ -5,7 +5,7 @@ import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { describeForTools } from "../ledger/chain-for-tools.ts";
-import { addApprove } from "../network/approve-command.ts";
+import { addApprove } from "../ledger/network-approve.ts";
 import { addFounding } from "../network/founding-commands.ts";
 import { withInstallPrompt } from "../network/install-program.ts";
 import { addMembership } from "../network/membership-commands.ts";

@@ -5,5 +5,5 @@ import { quotePath } from "../terminal/output.ts";
 export function describeFilesStep(dir: string, needsHosts: boolean): string {
   const command = `attestry network files ${quotePath(dir)}`;
   if (!needsHosts) return `Write the deployment files: ${command} --for compose --out machines`;
-  return `Outside Azure, give each node a "host" in the plan, and name another target. For Azure, write the files: ${command} --for azure --with-notary --out azure`;
+  return `Outside Azure, give each node a "host" in the plan, and name another target. For Azure, write the files: ${command} --for azure --out azure`;
 }

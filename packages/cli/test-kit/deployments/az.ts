@@ -39,7 +39,7 @@ function deploy(): Json {
     type.startsWith("secure") ? { type } : { type, value: values[name] ?? defaultValue },
   ]);
   const properties = {
-    parameters: Object.fromEntries(parameters.filter(([, { value }]) => !String(value).startsWith("["))),
+    parameters: Object.fromEntries(parameters.filter(([, { value }]: Json) => !String(value).startsWith("["))),
     provisioningState: process.env["AZURE_FAILS"] ? "Failed" : "Succeeded",
     timestamp: new Date().toISOString(),
     outputs: template.outputs,

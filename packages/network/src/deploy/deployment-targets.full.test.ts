@@ -194,7 +194,7 @@ test("keys.sh gives the template each key that it asks for", () => {
     const asked = [...read(`${kind}/azure/court/mainTemplate.json`).matchAll(/'nodeKeys'\)\['(.+?)'/g)].map(
       ([, name]) => name,
     );
-    assert.deepEqual(Object.keys(nodeKeys.value), asked);
+    assert.deepEqual(Object.keys(nodeKeys.value), [...new Set(asked)]);
     if (kind === "fabric") assert.equal(atob(accountKey.value), read("networks/fabric/keys/court/notary.key"));
     else assert.equal(accountKey.value, read("networks/quorum/keys/court/account.key").trim());
   }

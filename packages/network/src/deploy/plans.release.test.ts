@@ -28,18 +28,9 @@ function random(seed: number): (below: number) => number {
   };
 }
 
-const regionNames = [
-  "usgovvirginia",
-  "usgovarizona",
-  "usgovtexas",
-  "usdodeast",
-  "usdodcentral",
-  "eastus",
-  "westus",
-  "centralus",
-  "northeurope",
-  "uksouth",
-];
+/** Of the public cloud, since Azure Government has only five. */
+const regionNames =
+  "eastus westus centralus northeurope uksouth eastus2 westus3 canadacentral westeurope japaneast".split(" ");
 
 function planOf(members: number, nodes: number, regions: number): NetworkPlan {
   const names = Array.from({ length: members }, (_, at) => `member-${at}`);
@@ -133,7 +124,7 @@ test("the largest plans pass the validators", { timeout: 300_000 }, async (t) =>
     execFileSync(join(validators, "check-jsonschema"), check, inFolder);
     execFileSync(
       join(validators, "kubernetes-validate"),
-      ["--strict", "kubernetes/member-0/usgovvirginia/ledger.yaml"],
+      ["--strict", "kubernetes/member-0/eastus/ledger.yaml"],
       inFolder,
     );
   });

@@ -4,10 +4,10 @@ import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
-import { describeApprovals, describeChange, parseProposalId } from "../ledger/consortium-changes.ts";
-import { showDecision } from "../ledger/contract-commands.ts";
+import { addFolderCommand, loadNetworkModule } from "../network/network-command.ts";
 import { quotePath } from "../terminal/output.ts";
-import { addFolderCommand, loadNetworkModule } from "./network-command.ts";
+import { describeApprovals, describeChange, parseProposalId } from "./consortium-changes.ts";
+import { showDecision } from "./contract-commands.ts";
 
 export function addApprove(network: Command): void {
   const command = addFolderCommand(
