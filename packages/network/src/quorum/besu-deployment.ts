@@ -148,7 +148,8 @@ export function folderFilesOf({ plan, cards, genesis }: ChainDefinition, folder:
   return {
     [`${folder}/network.yaml`]: formatPlan(plan),
     [`${folder}/genesis.json`]: toJson(genesis),
-    ...Object.fromEntries(cards.map((card) => [`${folder}/members/${card.name}.json`, toJson(card)])),
+    // Without indentation, so that the notary's script on Azure stays below 64 KiB with 50 members.
+    ...Object.fromEntries(cards.map((card) => [`${folder}/members/${card.name}.json`, `${JSON.stringify(card)}\n`])),
   };
 }
 
