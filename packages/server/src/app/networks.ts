@@ -7,8 +7,8 @@
 export interface NetworkRequest {
   readonly kind: string;
   readonly members: readonly string[];
-  /** Nodes per member. */
-  readonly nodes: number;
+  /** Nodes per member. Default: one, or with three or more regions, enough to survive the loss of a region. */
+  readonly nodes?: number | undefined;
   readonly regions?: readonly string[] | undefined;
   /** One of the deployment targets of this kind of network. If undefined, only the plan and the keys are created. */
   readonly target?: string | undefined;

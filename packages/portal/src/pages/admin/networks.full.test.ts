@@ -42,7 +42,8 @@ test("the form says which failures a planned network survives, and offers its fi
     .selectOption({ label: "Azure: the nodes, a server, portal, database and storage" });
   await page.getByLabel("Regions").fill("usgovvirginia, usgovarizona, usgovtexas");
   await page.getByRole("button", { name: "Check fault tolerance" }).click();
-  await page.getByText("usgovtexas: police-1").waitFor();
+  await page.getByText("usgovtexas: county-3, court-3, police-3, state-3").waitFor();
+  await page.getByText("It keeps running when any region is lost.").waitFor();
   await checkAccessibility(page);
   await checkNoSideways(page);
   await screenshot(page, "admin-networks");

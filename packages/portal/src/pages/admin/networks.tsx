@@ -110,7 +110,7 @@ function PlanForm({
     kinds.find(({ name }) => name === "quorum")?.name ?? kinds[0]?.name ?? "",
   );
   const [members, setMembers] = useDraftState(draft, "members", "");
-  const [count, setCount] = useDraftState(draft, "count", "1");
+  const [count, setCount] = useDraftState(draft, "count", "");
   const [regions, setRegions] = useDraftState(draft, "regions", "");
   const [target, setTarget] = useDraftState(draft, "target", "none");
   const [isSubmitted, setSubmitted] = useState(false);
@@ -125,12 +125,12 @@ function PlanForm({
   const planRequest = {
     kind,
     members: splitList(members),
-    nodes: Number(count),
+    ...(count.trim() !== "" && { nodes: Number(count) }),
     ...(splitList(regions).length > 0 && { regions: splitList(regions) }),
     ...(selectedTarget !== "none" && { target: selectedTarget === azureWithNotaryTarget ? "azure" : selectedTarget }),
     ...(selectedTarget === azureWithNotaryTarget && { withNotary: true }),
   };
-  const isCountInvalid = !/^([1-9]|[1-4]\d|50)$/.test(count.trim());
+  const isCountInvalid = !/^([1-9]|[1-4]\d|50)?$/.test(count.trim());
   const isInvalid = planRequest.members.length === 0 || isCountInvalid;
   /** Wraps a setter so that each change clears the advice, which was for the previous plan. */
   const withAdviceReset = (set: (value: string) => void) => (value: string) => {
@@ -174,6 +174,7 @@ function PlanForm({
       <TextField
         id="network-count"
         label={words.nodeCount}
+        hint={words.nodeCountHint}
         error={isSubmitted && isCountInvalid ? words.nodeCountInvalid : undefined}
         value={count}
         onInput={withAdviceReset(setCount)}

@@ -71,6 +71,7 @@ export const words = {
     membersHint: "Short names, separated by commas: county, court, police",
     membersInvalid: "Name at least one organization.",
     nodeCount: "Nodes per organization",
+    nodeCountHint: "If empty: one. With three or more regions, enough to survive the loss of a region.",
     nodeCountInvalid: "A whole number from 1 to 50.",
     regions: "Regions",
     regionsHint:

@@ -72,6 +72,8 @@ export const words: typeof en = {
     membersHint: "Nombres cortos separados por comas: county, court, police",
     membersInvalid: "Indique al menos una organización.",
     nodeCount: "Nodos de cada una",
+    nodeCountHint:
+      "Si se deja vacío: uno. Con tres o más regiones, los necesarios para resistir la pérdida de una región.",
     nodeCountInvalid: "Un número entero de 1 a 50.",
     regions: "Regiones",
     regionsHint:

@@ -14,7 +14,14 @@ const requestSchema = Type.Object(
   {
     kind: nameSchema,
     members: Type.Array(nameSchema, { minItems: 1, maxItems: 50 }),
-    nodes: Type.Integer({ minimum: 1, maximum: 50, description: "Nodes per member" }),
+    nodes: Type.Optional(
+      Type.Integer({
+        minimum: 1,
+        maximum: 50,
+        description:
+          "Nodes per member. Default: one, or with three or more regions, enough to survive the loss of a region",
+      }),
+    ),
     regions: Type.Optional(Type.Array(nameSchema, { minItems: 1, maxItems: 10 })),
     target: Type.Optional(nameSchema),
     withNotary: Type.Optional(Type.Boolean()),
