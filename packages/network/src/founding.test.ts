@@ -84,6 +84,7 @@ test("a founder's mistakes are refused with the remedy", async (t) => {
 
   await assert.rejects(prepare({}), { message: /Give --region or --host/ });
   await assert.rejects(prepare({ region: "usgovtexas,usgovarizonna" }), { message: /not an Azure region/ });
+  await assert.rejects(prepare({ region: "virginia,texas" }), { message: /not an Azure region.*--host/ });
   await assert.rejects(prepare({ region: "usgovtexas,eastus" }), { message: /regions of one cloud/ });
   await assert.rejects(prepare({ region, path: county.path }), { code: "CONFLICT_EXISTS" });
   await assert.rejects(assembleNetwork(path, [county.file]), { message: /attestry network prepare/ });

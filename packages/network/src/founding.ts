@@ -9,7 +9,7 @@ import { isDeepStrictEqual } from "node:util";
 import { AttestryError, encodeUtf8, sha256 } from "@attestry/core";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { anyObject } from "@attestry/core/internal/schema";
-import { checkOneCloud, checkRegion, isGovernment } from "./deploy/azure/azure-regions.ts";
+import { checkOneCloud, checkRegion } from "./deploy/azure/azure-regions.ts";
 import { parseMemberCard } from "./evm/evm-invitation.ts";
 import { createMemberKeys } from "./evm/evm-keys.ts";
 import { hasOwnAddresses } from "./evm/evm-membership.ts";
@@ -52,14 +52,13 @@ export async function prepareFounder(options: Omit<JoinOptions, "invitation" | "
   return file;
 }
 
-/** One founder's misspelled region would stop every founder's deployment files. */
+/** A node without a host runs on Azure. One founder's misspelled region would stop every founder's deployment files. */
 function checkPlacement({ name, nodes }: PlanMember): void {
   if (areTrialNodes(nodes))
     throw new AttestryError("USAGE", "Give --region or --host. For a trial on this machine, run attestry network new.");
 
   const regions = nodes.filter(({ host }) => host === undefined).map(({ region }) => region);
-  if (!regions.some(isGovernment)) return;
-  for (const region of regions) checkRegion(region, "with --region");
+  for (const region of regions) checkRegion(region, "with --region, or give --host outside Azure");
   checkOneCloud(name, regions);
 }
 
