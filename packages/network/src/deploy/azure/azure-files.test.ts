@@ -229,6 +229,13 @@ test("applications reach every node's JSON-RPC only if the deployment names thei
   );
 });
 
+test("the form refuses a list of applications that would give the firewall an empty address", () => {
+  const steps = makeFiles()["county/createUiDefinition.json"]?.["parameters"].steps;
+  const box = steps.flatMap(({ elements }: Schema) => elements).find(({ name }: Schema) => name === "applications");
+  const accepts = (text: string): boolean => new RegExp(box.constraints.regex).test(text);
+  assert.deepEqual(["", "203.0.113.7, 10.200.0.0/24", "203.0.113.7,"].map(accepts), [true, true, false]);
+});
+
 test("misspelled regions are refused, and so is a member in two clouds", () => {
   for (const region of ["usgovarizonna", "usgovtx", "usdodwest", "usgvovirginia", "texas", "eastuss", "east", "local"])
     assert.throws(() => makeFiles(false, [region]), { code: "USAGE", message: /is not an Azure region/ }, region);

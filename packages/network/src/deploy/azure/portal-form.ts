@@ -128,7 +128,7 @@ const defaultSize = "[int('0')]";
 const createApplicationsBox = (): object =>
   createTextBox("applications", "Public IP addresses of your applications", {
     toolTip: "The nodes' JSON-RPC is open to these addresses or ranges. Leave it empty to keep JSON-RPC closed.",
-    regex: "^([0-9]{1,3}([.][0-9]{1,3}){3}(/[0-9]{1,2})?(, ?|$)){0,100}$",
+    regex: "^([0-9]{1,3}([.][0-9]{1,3}){3}(/[0-9]{1,2})?(, ?(?=[0-9])|$)){0,100}$",
     message: "Such as 203.0.113.7, 198.51.100.0/24",
     required: false,
   });
