@@ -164,7 +164,7 @@ test("a later deployment keeps names, parameters and the passphrase", { skip: no
   }
   assert.deepEqual(county.readAzure().groups, {});
 
-  assert.equal((await county.type(deploy, { AZURE_FAILS: "yes" })).code, 1);
+  assert.equal((await county.type(deploy, { AZURE_FAILS: "Failed" })).code, 1);
   const failed = county.readGroup().values;
   await county.follow(`${deploy} restore=machine`);
   const first = county.readGroup().values;
@@ -185,6 +185,43 @@ test("a later deployment keeps names, parameters and the passphrase", { skip: no
   assert.match(intoCounty.stderr, /group Ledger-County has other machines/);
   await court.follow(again);
   assert.deepEqual(county.readGroup().values, last);
+});
+
+test("a failed deployment never gives a notary another passphrase or name", { skip: noSandbox }, async (t) => {
+  const county = createOperator(t);
+  const again = "bash azure/county/deploy.sh consortium";
+  const fails = { AZURE_FAILS: "Failed" };
+  await county.follow(makePlan, writeFiles);
+  await county.type(`${deploy} passphrase=from-the-safe`, fails);
+  await county.follow(deploy);
+  const { notaryName, passphrase } = county.readGroup().values;
+  assert.equal(passphrase, undefined, "the key vault keeps the passphrase");
+
+  await county.type(`${again} vmSize=Standard_Typo`, fails);
+  await county.follow(`${again} vmSize=Standard_D8s_v5`);
+  assert.equal(county.readGroup().values.passphrase, undefined);
+
+  await county.follow(writeFiles.replace(" --with-notary", ""));
+  assert.match((await county.type(again, fails)).stderr, /has a notary.*--with-notary.*Nothing was deployed/);
+  await county.follow(writeFiles, again);
+  assert.equal(county.readGroup().values.notaryName, notaryName);
+
+  await county.type(again, { AZURE_FAILS: "Running" }); // for example, Cloud Shell has timed out
+  assert.match((await county.type(again)).stderr, /still running.*Nothing was deployed/);
+});
+
+test("a trial's keys are not deployed in place of the new chain's", { skip: noSandbox }, async (t) => {
+  const county = createOperator(t);
+  await county.follow(makePlan.replace("quorum", "ethereum"), writeFiles);
+  assert.match((await county.type(deploy)).stderr, /keys of another chain. Name azure\/county\/network/);
+  await county.follow(deploy.replace("consortium", "azure/county/network"));
+});
+
+test("an upgrade by packageUrl is not hidden by the last notaryImage", { skip: noSandbox }, async (t) => {
+  const county = createOperator(t);
+  await county.follow(makePlan, writeFiles, deploy.replace("package=attestry.tgz", "notaryImage=r.invalid/attestry:1"));
+  await county.follow("bash azure/county/deploy.sh consortium packageUrl=https://files.invalid/attestry.tgz");
+  assert.equal(county.readGroup().values.notaryImage, "");
 });
 
 test("three founders each deploy once, and have a final anchor in eight steps", { skip: noSandbox }, async (t) => {

@@ -1,6 +1,6 @@
 /**
  * Stands in for Azure's command line, with one subscription in `$AZURE_STATE`. It knows only the calls of `deploy.sh`, and
- * reads `--parameters` as `_process_parameters` in azure-cli 2.91 does.
+ * reads `--parameters` as `_process_parameters` in azure-cli 2.91 does. With `$AZURE_FAILS`, a deployment ends in that state.
  */
 import assert from "node:assert/strict";
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
@@ -40,12 +40,14 @@ function deploy(): Json {
   ]);
   const properties = {
     parameters: Object.fromEntries(parameters.filter(([, { value }]: Json) => !String(value).startsWith("["))),
-    provisioningState: process.env["AZURE_FAILS"] ? "Failed" : "Succeeded",
+    provisioningState: process.env["AZURE_FAILS"] ?? "Succeeded",
     timestamp: new Date().toISOString(),
     outputs: template.outputs,
   };
   // A deployment replaces the earlier one with the same name.
-  Object.assign(group, { values, resources: evaluateResources(template, values), deployments: [{ properties }] });
+  const name = args.includes("--name") ? option("name") : "mainTemplate";
+  const deployments = [...group.deployments.filter((other: Json) => other.name !== name), { name, properties }];
+  Object.assign(group, { values, resources: evaluateResources(template, values), deployments });
   if (process.env["AZURE_FAILS"]) process.exitCode = 1;
   return { properties };
 }
@@ -54,7 +56,7 @@ const listAddresses = (): Json[] =>
   Object.entries<Json>(state.groups).flatMap(([resourceGroup, { resources }]) =>
     resources
       .filter(({ type }: Json) => type.endsWith("publicIPAddresses"))
-      .map(({ properties }: Json) => ({ resourceGroup, dnsSettings: properties.dnsSettings })),
+      .map(({ name, properties }: Json) => ({ name, resourceGroup, dnsSettings: properties.dnsSettings })),
   );
 
 const answers: Record<string, () => unknown> = {

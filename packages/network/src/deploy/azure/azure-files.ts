@@ -67,7 +67,7 @@ export function generateAzureFiles(
     const files = {
       "mainTemplate.json": toJson(createMemberTemplate({ rangeNumber, nodes, notary: notaryPlacement })),
       "createUiDefinition.json": toJson(createPortalForm(nodes, keys, notaryPlacement)),
-      "deploy.sh": formatDeployScript(name, memberMachines, withNotary),
+      "deploy.sh": formatDeployScript(deployment.id, name, memberMachines, withNotary),
       "keys.sh": formatKeysScript(keys, notary?.key),
       "backup.sh": formatBackupScript(memberMachines, withNotary),
       "dashboard.json": dashboard,
@@ -97,16 +97,15 @@ function azureDnsNameOf({ id }: Pick<NetworkDeployment, "id">, { name, region }:
   return `ledger-${id}-${name}.${region}.${domain}`;
 }
 
-function formatDeployScript(member: string, machines: readonly Machine[], withNotary: boolean): string {
+function formatDeployScript(id: string, member: string, machines: readonly Machine[], withNotary: boolean): string {
   const region = machines[0]?.region ?? "";
   return renderShellScript("azure-deploy.sh", {
+    NETWORK_ID: id,
     MEMBER: member,
     REGION: region,
     CLOUD: isGovernment(region) ? "AzureUSGovernment" : "AzureCloud",
     DNS_LABELS: machines.map(({ host }) => `"${host.split(".")[0]}"`).join(", "),
-    PREPARE_NOTARY: withNotary
-      ? renderShellScript("azure-deploy-notary.sh")
-      : '[ -z "$package$administrator" ] || fail "These files have no notary. Write them with --with-notary."',
+    PREPARE_NOTARY: renderShellScript(withNotary ? "azure-deploy-notary.sh" : "azure-deploy-no-notary.sh"),
   });
 }
 

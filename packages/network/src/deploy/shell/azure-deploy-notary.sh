@@ -1,15 +1,19 @@
 # shellcheck shell=bash disable=SC2154 # part of azure-deploy.sh
 defaults+=("notaryName=notary$(random_hex 6)" database=azure-sql)
-if jq -e 'any(.properties | .provisioningState == "Succeeded" and .parameters.notaryName) | not' <<< "$deployments" > /dev/null; then
+notary_states=$(jq -r '.[].properties | select(.parameters.notaryName).provisioningState' <<< "$deployments")
+if [ -z "$notary_states" ]; then
   { is_given publicUrl && is_given tlsCertificate && { [ -n "$package" ] || is_given packageUrl || is_given notaryImage; }; } ||
     fail "A new notary needs, for example: publicUrl=https://notary.county.gov tlsCertificate=@portal.pem package=attestry.tgz."
   defaults+=(databaseGib=128)
-  if ! is_given passphrase; then
-    [ -s "$keys/notary.passphrase" ] || random_hex 24 > "$keys/notary.passphrase"
-    defaults+=("passphrase=@$keys/notary.passphrase")
-    echo "Keep a copy of $keys/notary.passphrase in a safe. Without it, the notary's keys and backups are lost." >&2
-  fi
+  is_given passphrase || [ -s "$keys/notary.passphrase" ] || random_hex 24 > "$keys/notary.passphrase"
 fi
+# Until a deployment has succeeded, the key vault may lack the passphrase.
+if [[ $notary_states != *Succeeded* && -s $keys/notary.passphrase ]] && ! is_given passphrase; then
+  defaults+=("passphrase=@$keys/notary.passphrase")
+  echo "Keep a copy of $keys/notary.passphrase in a safe. Without it, the notary's keys and backups are lost." >&2
+fi
+# The machine would prefer the last image to a new package.
+if [ -n "$package" ] || is_given packageUrl; then is_given notaryImage || given+=(notaryImage=); fi
 
 # The machine downloads the package from a private container, with a link that lasts a day.
 upload_package() {
@@ -22,7 +26,7 @@ upload_package() {
   storage blob upload --container-name packages --name attestry.tgz --file "$package" --overwrite --output none
   url=$(storage blob generate-sas --container-name packages --name attestry.tgz --permissions r --https-only --full-uri \
     --expiry "$(jq -nr 'now + 86400 | todate')" --output tsv)
-  given+=("packageUrl=$url" notaryImage=)
+  given+=("packageUrl=$url")
 }
 
 # On a new notary, the invitation is the log's first entry, and so causes the first anchor.

@@ -15,6 +15,9 @@ here=$(dirname "$0")
 template=$here/mainTemplate.json
 keys=${1:?Name the folder of the network.}/keys/@MEMBER@
 node_keys=$(sh "$here/keys.sh" "$1") || fail "$1 lacks the keys of @MEMBER@."
+# Another chain's keys would replace the nodes' keys in the vault. For example, a plan of kind ethereum keeps a trial's keys.
+[ ! -e "$1/genesis.json" ] || [ "$(jq .config.chainId "$1/genesis.json")" = @NETWORK_ID@ ] ||
+  fail "$1 has the keys of another chain. Name $here/network if that exists, or else the folder that these files came from."
 shift
 
 group='' package='' administrator='' given=()
@@ -53,10 +56,12 @@ else
     fail "The resource group $group has other machines. Name a new one, for example group=ledger-2."
 fi
 
-# Azure remembers each deployment's parameters, except secrets.
+# Azure remembers each deployment's parameters, except secrets. A new name keeps a deployment from erasing that history.
 deployments='[]'
 group_exists=$(az group exists --name "$group")
 [ "$group_exists" = false ] || deployments=$(az deployment group list --resource-group "$group" --output json)
+jq -e 'any(.[].properties; .parameters.nodeKeys and .provisioningState == "Running") | not' <<< "$deployments" > /dev/null ||
+  fail "An earlier deployment to $group is still running. Wait until Azure's portal shows that it has ended."
 last_values=$(jq --slurpfile template "$template" 'map(select(.properties.parameters.nodeKeys)) |
   max_by(.properties.timestamp).properties.parameters // {} | del(.deployedAt, .restore, .restoreOptions) |
   with_entries(select($template[0].parameters[.key] and (.value | has("value"))) | .value |= { value })' <<< "$deployments")
@@ -71,7 +76,7 @@ fi
 echo "Deploying to the resource group $group of $(az account show --query name --output tsv). This can take an hour." >&2
 [ "$group_exists" = true ] || az group create --name "$group" --location @REGION@ --output none
 [ -z "$package" ] || upload_package
-az deployment group create --resource-group "$group" --template-file "$template" --no-prompt --output json \
-  --parameters "${defaults[@]}" @<(echo "$last_values") @<(echo "$node_keys") ${given[@]+"${given[@]}"} |
+az deployment group create --resource-group "$group" --name "ledger-$(random_hex 4)" --template-file "$template" \
+  --no-prompt --output json --parameters "${defaults[@]}" @<(echo "$last_values") @<(echo "$node_keys") ${given[@]+"${given[@]}"} |
   jq -r '.properties.outputs | to_entries[] | "\(.key): \(.value.value | strings // tojson)"'
 [ -z "$administrator" ] || invite_administrator
