@@ -70,6 +70,11 @@ export function asAttestryError(error: unknown): AttestryError {
   }
   const { path } = error as NodeJS.ErrnoException;
   if (errnoOf(error) in reasonByErrno && path) return fileError(error, path, "used");
+  // A failed write to an open file names no path.
+  if (errnoOf(error) === "ENOSPC")
+    return new AttestryError("UNAVAILABLE_STORAGE", "The disk is full. Free some space, and try again.", {
+      cause: error,
+    });
   const reason = error instanceof Error ? error.message : String(error);
   const debugHint = process.env["ATTESTRY_DEBUG"] ? "" : " Set ATTESTRY_DEBUG=1 for details.";
   return new AttestryError("FATAL_INTERNAL", `Internal error: ${reason}.${debugHint}`, { cause: error });

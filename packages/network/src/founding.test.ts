@@ -48,6 +48,13 @@ test("a forgotten founder shows in the fingerprint, and a network is never repla
   assert.deepEqual(await assembleNetwork(county.path, [court.file, state.file]), whole);
 });
 
+function withRepeatedKey(text: string): string {
+  const fields = JSON.parse(text);
+  const [first, second] = fields.card.nodes;
+  Object.assign(second, { id: first.id, validator: first.validator });
+  return JSON.stringify(fields);
+}
+
 test("a changed file changes the fingerprint, or is refused before anything is written", async (t) => {
   const { prepare, county, court, state } = await prepareThree(t);
   const original = readFileSync(court.file, "utf8");
@@ -64,6 +71,9 @@ test("a changed file changes the fingerprint, or is refused before anything is w
     ['{ "version": 1 }', /is not a founder's file/],
     [original.replace('"court-2"', '"court-9"'), /is not a founder's file/],
     [original.replace(validatorIn(court.file), validatorIn(state.file)), /A key in the file of court/],
+    [original.replace('"name": "court"', '"name": 7'), /changed\.json is not a founder's file/],
+    [original.replace(/"nodes": \[.*?\]/gs, '"nodes": []'), /is not a founder's file/],
+    [withRepeatedKey(original), /A key in the file of court/],
     [impostor, /"county" is named twice/],
   ] as const) {
     await assert.rejects(assembleWith(text), { message });

@@ -102,9 +102,11 @@ async function readOwnFounder(path: string): Promise<Founder> {
 async function readFounder(file: string): Promise<Founder> {
   const description = "a founder's file from attestry network prepare";
   const fields = await readJsonFields(file, description);
-  if (fields["founder"] === undefined) throw wrongFileError(file, description);
+  const member = await Promise.try(() => toPublicMember(readMember(fields["founder"]))).catch((cause: unknown) => {
+    throw wrongFileError(file, description, cause);
+  });
+  if (member.nodes.length === 0) throw wrongFileError(file, description);
 
-  const member = toPublicMember(readMember(fields["founder"]));
   return { member, card: await withFileContext(file, description, async () => parseMemberCard(fields, member)) };
 }
 

@@ -179,6 +179,11 @@ test("a later deployment keeps names, parameters and the passphrase", { skip: no
   assert.deepEqual([last.nodeDiskGib, last.operatorAddress, last.restore], [256, "203.0.113.7", undefined]);
   assert.match((await county.type(`${again} group=other`)).stderr, /county is in the resource group ledger-county/);
 
+  const azure = county.readAzure();
+  azure.groups["ledger-county"].deployments = [];
+  writeFileSync(county.stateFile, JSON.stringify(azure));
+  assert.match((await county.type(deploy)).stderr, /no record of the last deployment/);
+
   const court = createOperator(t, "court", county.stateFile);
   await court.follow(makePlan, writeFiles.replace(" --with-notary", ""));
   const intoCounty = await court.type(`${again} group=Ledger-County`);

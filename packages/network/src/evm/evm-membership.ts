@@ -62,7 +62,8 @@ export function hasOwnAddresses(cards: readonly EvmMemberCard[], card: EvmMember
   const keysMatchAddresses = card.nodes.every(
     ({ id, validator }) => publicKeyToAddress(`0x04${id}`).toLowerCase() === validator.toLowerCase(),
   );
-  return keysMatchAddresses && !addressesOf(card).some((address) => otherMembersAddresses.has(address));
+  const hasNoRepeat = new Set(card.nodes.map(({ id }) => id)).size === card.nodes.length;
+  return keysMatchAddresses && hasNoRepeat && !addressesOf(card).some((address) => otherMembersAddresses.has(address));
 }
 
 export interface VotingContext {

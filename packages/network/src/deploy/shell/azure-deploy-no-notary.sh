@@ -1,5 +1,4 @@
 # shellcheck shell=bash disable=SC2154 # part of azure-deploy.sh
 [ -z "$package$administrator" ] || fail "These files have no notary. Write them with --with-notary."
 # This template would remove the notary's firewall rules, and the next deployment would not know the notary's name.
-jq -e --arg group "$group" 'any(.resourceGroup == $group and .name == "notary") | not' <<< "$addresses" > /dev/null ||
-  fail "The resource group $group has a notary, and these files have none. Write them with --with-notary."
+[ "$has_notary" = false ] || fail "The resource group $group has a notary, and these files have none. Write them with --with-notary."

@@ -1,7 +1,7 @@
 # shellcheck shell=bash disable=SC2154 # part of azure-deploy.sh
 defaults+=("notaryName=notary$(random_hex 6)" database=azure-sql)
 notary_states=$(jq -r '.[].properties | select(.parameters.notaryName).provisioningState' <<< "$deployments")
-if [ -z "$notary_states" ]; then
+if [[ -z $notary_states && $has_notary == false ]]; then
   { is_given publicUrl && is_given tlsCertificate && { [ -n "$package" ] || is_given packageUrl || is_given notaryImage; }; } ||
     fail "A new notary needs, for example: publicUrl=https://notary.county.gov tlsCertificate=@portal.pem package=attestry.tgz."
   defaults+=(databaseGib=128)

@@ -55,6 +55,8 @@ else
   jq -e --arg group "$group" 'all(.resourceGroup | ascii_downcase != ($group | ascii_downcase))' <<< "$addresses" > /dev/null ||
     fail "The resource group $group has other machines. Name a new one, for example group=ledger-2."
 fi
+# shellcheck disable=SC2034 # the part for the notary uses it
+has_notary=$(jq --arg group "$group" 'any(.resourceGroup == $group and .name == "notary")' <<< "$addresses")
 
 # Azure remembers each deployment's parameters, except secrets. A new name keeps a deployment from erasing that history.
 deployments='[]'
@@ -65,6 +67,8 @@ jq -e 'any(.[].properties; .parameters.nodeKeys and .provisioningState == "Runni
 last_values=$(jq --slurpfile template "$template" 'map(select(.properties.parameters.nodeKeys)) |
   max_by(.properties.timestamp).properties.parameters // {} | del(.deployedAt, .restore, .restoreOptions) |
   with_entries(select($template[0].parameters[.key] and (.value | has("value"))) | .value |= { value })' <<< "$deployments")
+[[ -z $own_group || $last_values != '{}' ]] || is_given vaultName ||
+  fail "Azure has no record of the last deployment to $group. Give vaultName and the other parameters as they were."
 
 defaults=("vaultName=ledger$(random_hex 6)" adminUsername=ledger)
 @PREPARE_NOTARY@
