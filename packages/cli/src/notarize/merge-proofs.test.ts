@@ -3,7 +3,7 @@ import { test } from "node:test";
 import { parseProofFile, type Signer, sha256, signStatement } from "@attestry/core";
 import { hasNewEvidence, mergeProofs } from "@attestry/core/internal/merge-proofs";
 import type { FixedLengthAlgorithm } from "../../../core/src/crypto/crypto-provider.ts";
-import { testLog, testSigner } from "../../../core/test-kit/log.ts";
+import { testLog, testSigner, testWitness } from "../../../core/test-kit/log.ts";
 import { noise, testRecording } from "../../../core/test-kit/recording.ts";
 
 test("the receipt with the earliest time is kept", async () => {
@@ -38,4 +38,20 @@ test("a recording's proof keeps its segments, which the notary does not have", a
   const index = log.append(await signStatement({ ...claims, recording: head }, testSigner()));
   const fresh = parseProofFile(await log.proof(index));
   assert.deepEqual(parseProofFile(mergeProofs({ ...fresh, recording }, fresh)).recording, recording);
+});
+
+test("evidence that a later statement gets after it first appears is new", async () => {
+  const log = testLog("log.example.gov/1", 2000);
+  const append = async (subject: string): Promise<number> => {
+    const claims = { issuer: "https://clerk.example.gov", subject, issuedAt: 1000, digest: sha256(noise(10)) };
+    return log.append(await signStatement(claims, testSigner()));
+  };
+  const [index, laterIndex] = [await append("permit"), await append("revocation")];
+  const proofWith = async (later: Uint8Array) => parseProofFile(await log.proof(index, { later: [later] }));
+  const before = await proofWith(await log.proof(laterIndex));
+  const after = await proofWith(await log.proof(laterIndex, { witnesses: [testWitness("witness.example", 2001)] }));
+
+  assert.equal(hasNewEvidence(after, before), true);
+  assert.equal(hasNewEvidence(before, after), false);
+  assert.equal(hasNewEvidence(after, parseProofFile(mergeProofs(before, after))), false);
 });

@@ -44,7 +44,7 @@ export function mergeProofs(oldProof: ProofFile, freshProof: ProofFile): Uint8Ar
  * differ each time.
  */
 export function hasNewEvidence(freshProof: ProofFile, oldProof: ProofFile): boolean {
-  const oldEvidence = new Set([...oldProof.receipts.flatMap(evidenceOf), ...oldProof.later.map(entryOf)]);
+  const oldEvidence = new Set(allEvidenceOf(oldProof));
   if (freshProof.evidence.checkpointAfter !== undefined && oldProof.evidence.checkpointAfter === undefined) return true;
   if (
     hasNewerKeys(freshProof, oldProof) ||
@@ -52,9 +52,17 @@ export function hasNewEvidence(freshProof: ProofFile, oldProof: ProofFile): bool
   )
     return true;
   if (freshProof.receipts.some((receipt) => isEarliestReceipt(receipt, oldProof.receipts))) return true;
-  return [...freshProof.receipts.flatMap(evidenceOf), ...freshProof.later.map(entryOf)].some(
-    (piece) => !oldEvidence.has(piece),
-  );
+  return allEvidenceOf(freshProof).some((piece) => !oldEvidence.has(piece));
+}
+
+/** A later statement has evidence of its own. For example, a revocation is anchored after it first appears. */
+function allEvidenceOf({ receipts, later }: ProofFile): (string | undefined)[] {
+  const laterEvidence = later.flatMap((proof) => {
+    const entry = entryOf(proof);
+    const pieces = ifValid(() => parseProofFile(proof).receipts.flatMap(evidenceOf)) ?? [];
+    return [entry, ...pieces.map((piece) => `${entry} ${piece}`)];
+  });
+  return [...receipts.flatMap(evidenceOf), ...laterEvidence];
 }
 
 function mergeRenewals(oldProof: ProofFile, freshProof: ProofFile): Uint8Array[] {
