@@ -14,8 +14,11 @@ const connect = (...args: string[]) => runJson(["ledger", "connect", ...args], {
 
 test("a program gets a funded account of its own, and keeps it the second time", async () => {
   const [first] = (await connect("program", "--server", notary.url)).values;
-  const { url, chainId, evmVersion, account } = JSON.parse(readFileSync(join(home, "program/connection.json"), "utf8"));
+  const { url, urls, chainId, evmVersion, account } = JSON.parse(
+    readFileSync(join(home, "program/connection.json"), "utf8"),
+  );
   assert.deepEqual({ chainId, evmVersion, account }, { chainId: 31337, evmVersion: "osaka", account: first.account });
+  assert.deepEqual(urls, [url]);
   assert.notEqual(await createRpcClient(url).call("eth_getBalance", [account, "latest"]), "0x0");
   if (process.platform !== "win32") assert.equal(statSync(join(home, "program/account.key")).mode & 0o777, 0o600);
   assert.deepEqual((await connect("program", "--server", notary.url)).values, [first]);

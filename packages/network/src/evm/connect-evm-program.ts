@@ -13,11 +13,16 @@ import { type EvmAccess, openChainAccess } from "./open-chain-access.ts";
 /** Lets the account send transactions, unless it can already. @returns what remains to be done, if anything */
 type AllowAccount = (account: string) => Promise<string | undefined>;
 
-/** Keeps the key that the folder already has. @throws USAGE_FILE, MALFORMED_KEY, UNAVAILABLE_LEDGER */
+/**
+ * Keeps the key that the folder already has.
+ * @param urls All nodes that the program can reach, in the order in which it should try them.
+ * @throws USAGE_FILE, MALFORMED_KEY, UNAVAILABLE_LEDGER
+ */
 export async function connectToChain(
   folder: string,
   chain: ChainDescription & { readonly url: string },
   allowAccount: AllowAccount,
+  urls: readonly string[] = [chain.url],
 ): Promise<ProgramConnection> {
   const keyFile = join(folder, "account.key");
   const connectionFile = join(folder, "connection.json");
@@ -25,7 +30,7 @@ export async function connectToChain(
   await ignoreInGit(keyFile);
   const { address: account } = await (existsSync(keyFile) ? openAccountFile : createAccountFile)(keyFile);
   const next = await allowAccount(account);
-  await writeJson(connectionFile, { ...chain, account });
+  await writeJson(connectionFile, { ...chain, urls, account });
   return { account, chain, files: [keyFile, connectionFile], next };
 }
 
@@ -36,6 +41,6 @@ export function createProgramConnector(
   return async (network, { folder, member }) => {
     const access = await openChainAccess(await loadEvmNetwork(network), member);
     const chain = { url: access.url, ...(await describeChain(network)) };
-    return connectToChain(folder, chain, (account) => allowAccount(access, account));
+    return connectToChain(folder, chain, (account) => allowAccount(access, account), access.urls);
   };
 }
