@@ -1,9 +1,6 @@
 // node scripts/title.js PARCEL KEY [RECORD.json]: asks the contract what the key's owner holds of the parcel.
 import { readRecord } from "attestry";
-import { openDesk, printRefusal, readJson, thumbprintOf } from "./desk.js";
-
-/** The `entries` of the template for land, in their order. */
-const kindNames = ["mortgage", "easement", "lease", "notice", "restriction", "freeze", "reservation", "lien"];
+import { describeTitle, openDesk, printRefusal, readJson, thumbprintOf } from "./desk.js";
 
 const [parcel, keyFile, savedRecord] = process.argv.slice(2);
 const { ledger } = await (savedRecord === undefined ? readRecord("land", parcel) : readJson(savedRecord));
@@ -11,15 +8,8 @@ if (ledger?.encoded === undefined) throw new Error(`The record is not in force o
 const desk = await openDesk();
 
 try {
-  const { parts, whole, isBlocked, rights } = await desk.read.titleOf([
-    parcel,
-    await thumbprintOf(keyFile),
-    ledger.encoded,
-  ]);
-  const rightNames = rights.map(({ kind }) => kindNames[kind] ?? `kind ${kind}`).join(", ") || "none";
-  console.log(
-    `${keyFile} holds ${parts}/${whole} of ${parcel}. Blocked: ${isBlocked ? "YES" : "no"}. Rights of others: ${rightNames}`,
-  );
+  const title = await desk.read.titleOf([parcel, await thumbprintOf(keyFile), ledger.encoded]);
+  console.log(`${keyFile} ${describeTitle(parcel, title)}`);
 } catch (error) {
   printRefusal(error);
 }

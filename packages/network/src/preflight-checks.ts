@@ -18,7 +18,7 @@ const unavailableError = (message: string, cause?: unknown): AttestryError =>
 /** The free disk space that a node needs, in MiB. A node whose disk fills up can damage its database. */
 const minFreeMib = 512;
 
-export async function checkDisk({ path }: NetworkFolder): Promise<void> {
+export async function checkDisk({ path }: Pick<NetworkFolder, "path">): Promise<void> {
   const { bavail, bsize } = await statfs(path);
   const freeMib = Math.floor((bavail * bsize) / 2 ** 20);
   if (freeMib < minFreeMib)

@@ -148,6 +148,7 @@ export function configure(command: Command): void {
   addExamplesHelp(rotateCommand, { [rotateExample]: "the current key signs the change" });
   setAction<ContractOptions>(rotateCommand, rotateLogKey);
 
+  addTrial(command);
   addConnect(command);
   addChaincode(command);
   addCordapp(command);
@@ -200,6 +201,24 @@ export function configure(command: Command): void {
     subcommand
       .option("--server <url>", "the same as --notary")
       .on("option:server", (url: string) => subcommand.setOptionValue("notary", url));
+}
+
+function addTrial(ledger: Command): void {
+  const command = ledger
+    .command("trial")
+    .summary("Creates a contract project, and starts a ledger and a notary for it on this machine.")
+    .description(
+      "Creates a contract project, installs its libraries with npm, and starts three geth nodes and a notary for it. " +
+        "Without geth, it uses the built-in chain. Run it again to continue. More in docs/develop/contracts.md.",
+    )
+    .argument("<dir>", "a new or empty folder, or the folder of an earlier trial")
+    .option("--stop", "stop the nodes and the notary, and keep their data")
+    .option("--json", "print one JSON object");
+  addExamplesHelp(command, { "attestry ledger trial permits": "then, in that folder: npm run deploy" });
+  setAction(command, async ({ output }, { stop }: { readonly stop?: boolean }, dir: string) => {
+    const { startTrial, stopTrial } = await import("../ledger/trial/trial-command.ts");
+    return (stop ? stopTrial : startTrial)(output, dir);
+  });
 }
 
 async function printTrust({ output }: CommandContext, { corda, name }: TrustOptions): Promise<ExitCode> {

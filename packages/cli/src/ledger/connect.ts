@@ -66,7 +66,7 @@ async function connect({ output }: CommandContext, options: Options, folder: str
   return 0;
 }
 
-async function connectToBuiltInChain(server: string, folder: string): Promise<ProgramConnection> {
+export async function connectToBuiltInChain(server: string, folder: string): Promise<ProgramConnection> {
   const advice = "For a network, add --network with its folder.";
   if (!isLoopback(server))
     throw new AttestryError("USAGE", `A built-in chain is reachable only from its server's own machine. ${advice}`);

@@ -56,7 +56,7 @@ export const signingNoAnswer: readonly string[] = [
   ...below("issuer", "add list revoke"),
   ...below("key", "accept import list new"),
   ...below("key replace", "admin-token custody log passphrase registers time-stamp"),
-  ...below("ledger", "account approve chaincode connect cordapp resign status trust"),
+  ...below("ledger", "account approve chaincode connect cordapp resign status trial trust"),
   ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
   ...below("notices", "test"),
   ...below("proof", "check export"),
