@@ -39,7 +39,7 @@ export const sendingNoChange: readonly string[] = [
   ...below("key replace", "admin-token custody log passphrase registers time-stamp"),
   ...below(
     "ledger",
-    "account approve approve-rules chaincode connect cordapp deploy propose resign rotate-log-key status trust",
+    "account approve approve-rules chaincode connect cordapp deploy propose resign rotate-log-key status trial trust",
   ),
   ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
   ...below("proof", "absence check export refresh"),

@@ -29,9 +29,10 @@ export async function createProject(project: string): Promise<void> {
 /** The project uses Attestry's own Node, since the system's Node may be too old for Hardhat and the library. */
 export async function installProject(project: string, output: Output): Promise<void> {
   const modules = join(project, "node_modules");
-  // npm writes this file last.
+  // npm writes this file last. An interrupted installation may have left incomplete packages.
   if (!existsSync(join(modules, ".package-lock.json"))) {
     output.note("Installing the project's libraries with npm.");
+    await rm(modules, { recursive: true, force: true });
     const PATH = [dirname(process.execPath), process.env["PATH"]].join(delimiter);
     installWithNpm("Hardhat", ["install", "--include=dev", "--ignore-scripts"], project, { ...process.env, PATH });
   }
