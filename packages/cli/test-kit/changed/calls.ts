@@ -57,7 +57,10 @@ export const signingNoAnswer: readonly string[] = [
   ...below("key", "accept import list new"),
   ...below("key replace", "admin-token custody log passphrase registers time-stamp"),
   ...below("ledger", "account approve chaincode connect cordapp resign status trial trust"),
-  ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
+  ...below(
+    "network",
+    "accept approve assemble down files invite join new prepare remove renew replace status up upgrade",
+  ),
   ...below("notices", "test"),
   ...below("proof", "check export"),
   ...below("register", "appoint ask correct disclose erase find follow import mine show steps templates work"),

@@ -41,7 +41,10 @@ export const sendingNoChange: readonly string[] = [
     "ledger",
     "account approve approve-rules chaincode connect cordapp deploy propose resign rotate-log-key status trial trust",
   ),
-  ...below("network", "accept down files invite join new remove renew replace status up upgrade"),
+  ...below(
+    "network",
+    "accept approve assemble down files invite join new prepare remove renew replace status up upgrade",
+  ),
   ...below("proof", "absence check export refresh"),
   ...below("register", "day-book disclose export find mine show steps templates work"),
   ...below("renew", "files key"),
