@@ -1305,6 +1305,7 @@ class Report:
     cannot_tell: str | None = None
     standing: dict[str, str] = field(default_factory=lambda: unknown("unproven"))  # `main` decides it
     current_as_of: int | None = None  # the time of its status proof
+    is_row: bool = False
 
     @property
     def verdict(self) -> str:
@@ -1388,7 +1389,7 @@ def standing_of(report: Report, trust: Trust, now: int) -> dict[str, str]:
     if force:
         return unknown("pending")
     if report.current_as_of is None:
-        return unknown("not_asked")
+        return unknown("row" if report.is_row else "not_asked")
     if now - report.current_as_of > (86400 if trust.max_status_age is None else trust.max_status_age):
         return unknown("stale")
     if report.capacity in ("copy", "unknown"):
@@ -1604,6 +1605,7 @@ def judge_row(content: bytes, trust: Trust, now: int) -> Report:
     except ValueError as error:
         return Report([Check("format", "invalid", f"the row's proof is malformed: {error}")])
     report = judge_proof(data["proof"], sha256(data["scan"]), trust, now)
+    report.is_row, report.current_as_of = True, None
     if report.proof:
         value = b"".join(sha256(b"\x02" + c + values[name]) if name in values else c for name, c in zip(columns, cells))
         holds = (  # the five conditions

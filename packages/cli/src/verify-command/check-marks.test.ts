@@ -15,6 +15,7 @@ const causes: Readonly<Record<UnknownCause, true>> = {
   unproven: true,
   signer: true,
   stored: true,
+  row: true,
   unvouched: true,
   other_notary: true,
   not_asked: true,

@@ -46,6 +46,7 @@ const nextStepByCause: { readonly [cause in UnknownCause]?: string } = {
   stale: askServer,
   unvouched: useTrustFile,
   other_notary: useTrustFile,
+  row: "Ask the agency what the row holds today.",
   later_instruments: "Read the later instruments that refer to it.",
 };
 

@@ -90,6 +90,7 @@ function unreadLabelOf({ container, isCutShort }: FileReport): string | undefine
 const causeSentences: { readonly [cause in UnknownCause]?: string } = {
   not_asked: "No one was asked whether it is still in force.",
   stale: "It may have been revoked or replaced since.",
+  row: "It shows only what the row held at the time of the scan.",
   later_instruments: "On record.",
   source: "No one has said whether the sealed document behind it is still in force. Ask that document's notary.",
 };

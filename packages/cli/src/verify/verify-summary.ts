@@ -74,7 +74,7 @@ function* caveatsOf(
   if (standing.state === "disputed") yield "the document is DISPUTED.";
   if (
     standing.state === "unknown" &&
-    ["other_notary", "register", "review", "later_instruments", "source", "pending", "attachment"].includes(
+    ["row", "other_notary", "register", "review", "later_instruments", "source", "pending", "attachment"].includes(
       standing.cause,
     )
   )

@@ -71,7 +71,7 @@ export function standingHeadlineOf({ standing: words }: typeof verdicts, standin
   const { cause } = standing;
   if (cause === "pending" || cause === "review" || cause === "attachment" || cause === "stored") return words[cause];
   if (cause === "later_instruments") return words.laterInstruments;
-  if (cause === "unproven" || cause === "signer" || cause === "not_asked") return undefined;
+  if (cause === "unproven" || cause === "signer" || cause === "not_asked" || cause === "row") return undefined;
   // Only the command and the library take a proof's own keys, or ask a notary of the user's choice.
   const pageCause = cause === "unvouched" || cause === "other_notary" ? "unanswered" : cause;
   return { title: words.unknown.title, sentence: words.unknown.sentences[pageCause] };
@@ -108,7 +108,7 @@ export function appearanceOf({ outcome, standing }: Judged): Appearance {
     case "disputed":
       return caution;
     default:
-      return standing.cause === "not_asked" || standing.cause === "stored"
+      return ["not_asked", "stored", "row"].includes(standing.cause)
         ? { tone: "open", icon: "info" }
         : appearanceByOutcome[outcome];
   }

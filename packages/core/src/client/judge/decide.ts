@@ -5,7 +5,7 @@
 import { equalBytes } from "../../bytes.ts";
 import type { Claim, Gathered, Source } from "./claims.ts";
 import type { JudgeResult, LesserClaim } from "./judge-types.ts";
-import { isGenuine, isWithdrawn, isWorse, withCheck } from "./verdict-precedence.ts";
+import { isGenuine, isWithdrawn, isWorse, withCheck, withoutCurrentAsOf } from "./verdict-precedence.ts";
 
 /** The first rule that a claim meets is its rank. Of two claims of one rank, the worse verdict counts. */
 const ranking: readonly ((claim: Claim, all: readonly Claim[]) => boolean)[] = [
@@ -110,12 +110,6 @@ function limitCurrentAsOf(result: JudgeResult, sources: readonly Source[]): Judg
   const times = sources.map((source) => source.result.report?.currentAsOf);
   if (!times.every((time) => time !== undefined)) return withoutCurrentAsOf(result);
   return { ...result, report: { ...result.report, currentAsOf: Math.min(result.report.currentAsOf, ...times) } };
-}
-
-function withoutCurrentAsOf(result: JudgeResult): JudgeResult {
-  if (result.report === undefined) return result;
-  const { currentAsOf, ...report } = result.report;
-  return { ...result, report };
 }
 
 /** An amendment: the entry was superseded only by other entries of this same file. */

@@ -4,7 +4,7 @@ import { followRowProof } from "../../row/row-proof.ts";
 import { toUnsupportedCheck } from "../../verify/run-check.ts";
 import { judge } from "./judge-proof.ts";
 import type { JudgeContext, JudgeResult } from "./judge-types.ts";
-import { isGenuine, unreadableResult, withCheck } from "./verdict-precedence.ts";
+import { isGenuine, unreadableResult, withCheck, withoutCurrentAsOf } from "./verdict-precedence.ts";
 
 export async function judgeRow(text: string, context: JudgeContext): Promise<JudgeResult> {
   let rowProof: ReturnType<typeof followRowProof>;
@@ -19,7 +19,8 @@ export async function judgeRow(text: string, context: JudgeContext): Promise<Jud
     };
   }
   const { proof, digest, unknownFeature } = rowProof;
-  const scanResult = await judge({ proof, digest }, context);
+  // That the scan is current says nothing about the row.
+  const scanResult = withoutCurrentAsOf(await judge({ proof, digest }, context));
   const result =
     unknownFeature !== undefined && isGenuine(scanResult)
       ? withCheck(scanResult, toUnsupportedCheck("format", unknownFeature), "incomplete")

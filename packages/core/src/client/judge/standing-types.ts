@@ -26,6 +26,7 @@ export interface Ending {
  * - `unproven`: the verdict does not show that it is genuine
  * - `signer`: it was registered after its signer was revoked
  * - `stored`: it was only stored, and nobody has certified it
+ * - `row`: it shows only what a guarded row held at the time of a scan
  * - `unvouched`: its log's keys are known only from the proof itself
  * - `other_notary`: its log is pinned, but the notary that the user named has shown other keys
  * - `not_asked`, `unanswered`: no notary was asked for revocations, or none answered
@@ -41,6 +42,7 @@ export type UnknownCause =
   | "unproven"
   | "signer"
   | "stored"
+  | "row"
   | "unvouched"
   | "other_notary"
   | "not_asked"

@@ -216,7 +216,8 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
   }
   if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
   if (result.isOfOtherNotary) doubts.push("other_notary");
-  return doubts;
+  // For a row, asking the notary, or a newer answer, would not help.
+  return result.row ? [...doubts.filter((cause) => cause !== "not_asked" && cause !== "stale"), "row"] : doubts;
 }
 
 /**

@@ -49,6 +49,12 @@ export function downgrade(result: JudgeResult, verdict: Verdict, summary?: strin
   return { ...result, verdict, outcome: verdict, report: { ...report, verdict, summary: summary ?? report.summary } };
 }
 
+export function withoutCurrentAsOf(result: JudgeResult): JudgeResult {
+  if (result.report === undefined) return result;
+  const { currentAsOf, ...report } = result.report;
+  return { ...result, report };
+}
+
 /** Adds a check that `verify()` cannot make, since it needs the content. @param verdict the best that it allows */
 export function withCheck(result: JudgeResult, check: Check, verdict: Verdict): JudgeResult {
   // Without a proof there is no report to add to. Only a failure says more than that the proof is missing.

@@ -25,7 +25,7 @@ export function describeClaims(summary: string, result: JudgeResult): string {
   if (!row) return summary;
   const values = Object.entries(row.values).map(([name, value]) => `${name}: ${JSON.stringify(value)}`);
   const rowText = `At scan ${row.scan} of the guard ${row.guard}, the table ${row.table} had this row: ${values.join("; ")}.`;
-  return `${summary} ${rowText}${describeHidden(row.hidden, "column")}`;
+  return `${summary} ${rowText}${describeHidden(row.hidden, "column")} It may have been changed or deleted since.`;
 }
 
 export const ancillaryNote = "This document is not the order itself; the standing is that of the order.";
