@@ -2,13 +2,11 @@
 import { userInfo } from "node:os";
 import {
   addExamplesHelp,
-  addIdentityOptions,
   addNotesHelp,
   addOptions,
   checkText,
   type ExitCode,
   formatCount,
-  type IdentityOptions,
   type OptionsOf,
   repeated,
   sanitize,
@@ -16,14 +14,13 @@ import {
 } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
-import { listWaitingRows, readLoggedScan, type ScanResult } from "../scanner/index.ts";
+import { listWaitingRows, readLoggedScan } from "../scanner/index.ts";
 import {
-  addGuardOptions,
-  addTokenOption,
+  addScanOptions,
   connectNotary,
-  type GuardOptions,
   loadIssuer,
   parseScanNumber,
+  type ScanOptions,
   withGuard,
 } from "./guard-options.ts";
 import { scanOnce } from "./scan-commands.ts";
@@ -35,7 +32,7 @@ const flags = {
   "--by <person>": "who accepts (default: your user name on this machine)",
 };
 
-type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
+type Options = OptionsOf<typeof flags> & ScanOptions;
 
 export function configureAccept(guard: Command): void {
   const command = guard
@@ -47,10 +44,7 @@ export function configureAccept(guard: Command): void {
     )
     .argument("<name>", "the guard's name");
   addOptions(command, flags);
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(command, "creator", "with --vault: ")),
-    "print one JSON object with waiting, or the scan's",
-  );
+  addScanOptions(command, "print one JSON object with waiting, or the scan's");
   addExamplesHelp(command, {
     "attestry guard accept county": "only lists the waiting rows",
     "attestry guard accept county --table payments": "after comparing those rows with a backup",
@@ -78,11 +72,10 @@ export function configureAccept(guard: Command): void {
       const by = options.by ?? userInfo().username;
       checkText("--by", by);
       const accept = { tables, by, throughScan } as const;
-      return scanOnce(openedGuard, await loadIssuer(options, output), output, { accept, isAlarm: hasOtherAlarm });
+      return scanOnce(openedGuard, await loadIssuer(options, output), output, {
+        accept,
+        ownReasons: ["rows-accepted"],
+      });
     }),
   );
-}
-
-function hasOtherAlarm({ alarms }: ScanResult): boolean {
-  return alarms.some(({ reasons }) => !reasons.includes("rows-accepted"));
 }

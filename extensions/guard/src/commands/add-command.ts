@@ -2,14 +2,12 @@
 
 import {
   addExamplesHelp,
-  addIdentityOptions,
   addNotesHelp,
   addOptions,
   type CommandContext,
   dataFolder,
   type ExitCode,
   formatCount,
-  type IdentityOptions,
   type OptionsOf,
   parseWholeNumber,
   repeated,
@@ -20,14 +18,16 @@ import {
 import { AttestryError } from "@attestry/core";
 import { describeReason } from "@attestry/core/row";
 import type { Command } from "commander";
+import { ruleForms } from "../scanner/guard-settings.ts";
 import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
-import { formatOption } from "./format-scan.ts";
+import { formatOption, warnOfVault } from "./format-scan.ts";
 import {
   addGuardOptions,
-  addTokenOption,
+  addScanOptions,
   createVaultGetter,
   type GuardOptions,
   loadIssuer,
+  type ScanOptions,
   withGuard,
 } from "./guard-options.ts";
 import { drivers } from "./source-drivers.ts";
@@ -42,22 +42,20 @@ const flags = {
   "--file <column>": repeated(
     "TABLE:COLUMN=FOLDER: guard the file in that folder which the column names; may be repeated",
   ),
-  "--rule <rule>": repeated(
-    "TABLE:append-only, TABLE:fixed:COLUMN, or TABLE:closed:COLUMN=VALUE (without a value: not null); may be repeated",
-  ),
+  "--rule <rule>": repeated(`TABLE: followed by ${ruleForms} (without a value: not null); may be repeated`),
   "--row-key <column>": repeated("TABLE:COLUMN identifies a row, in place of the primary key; may be repeated"),
   "--password-file <file>": "file with the database's password (or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD)",
   "--encoding <name>": "of a CSV file that is not Unicode, such as windows-1252",
   "--stream <publication>": "PostgreSQL: follow this publication's changes between scans",
   "--vouch": "raise an alarm for each change that the application did not vouch for; prints its token",
   "--keep": "keep the rows' values, so that earlier ones can be proved",
-  "--vault <class>": "as --keep, but move earlier values to the server's stored files, in this record class",
+  "--vault <class>": "not recommended: as --keep, but move earlier values to stored files of this record class",
   "--rate <rows>": "read at most this many rows a second",
   "--replace": "give an existing guard these settings; its next scan raises an alarm",
   "--restart": "start over, if the guard's state is lost or damaged; its next scan raises an alarm",
 };
 
-type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
+type Options = OptionsOf<typeof flags> & ScanOptions;
 
 const addNotes: readonly string[] = [
   "The name is reserved for the guard's signer, until that signer's key is revoked.",
@@ -78,10 +76,7 @@ export function configureAdd(guard: Command): void {
     .description("Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.")
     .argument("<name>", "the guard's name; it is public in the log");
   addOptions(addCommand, flags);
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(addCommand, "creator", "with --vault: ")),
-    "print one JSON object with guard, tables and token",
-  );
+  addScanOptions(addCommand, "print one JSON object with guard, tables and token");
   addExamplesHelp(addCommand, {
     'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"': "a whole database",
     "attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only": "a SQLite file",
@@ -134,6 +129,7 @@ async function runAdd({ output }: CommandContext, options: Options, name: string
     drivers,
     await loadIssuer(options, output),
   );
+  warnOfVault(options, output);
   output.printJson({ guard: name, tables, dropped, links, token });
   for (const line of tables.flatMap(formatTableLines)) output.line(sanitize(line));
   for (const link of links) output.line(sanitize(`! ${link}: ${describeReason("table-linked")}`));

@@ -3,7 +3,14 @@
 import { formatCount, type Output, quotePath, sanitize } from "@attestry/cli/internal/commands";
 import { type ChangeGroup, isLargeGroup } from "@attestry/core/internal/findings";
 import { describeReason, type ScanFinding } from "@attestry/core/row";
-import type { Alarm, Change, CommandOption, ScanResult } from "../scanner/index.ts";
+import {
+  type Alarm,
+  type Change,
+  type CommandOption,
+  type Guard,
+  type ScanResult,
+  toCommandOptions,
+} from "../scanner/index.ts";
 
 function describeReasons(reasons: readonly string[]): string {
   return reasons.map(describeReason).join("; ");
@@ -41,6 +48,30 @@ function formatNotice(notice: ScanFinding): string {
 
 export function formatOption([option, value]: CommandOption): string {
   return value === undefined ? option : `${option} ${quotePath(value)}`;
+}
+
+export function formatReplaceCommand(name: string, options: readonly CommandOption[]): string {
+  return sanitize(`  attestry guard add ${name} --replace ${options.map(formatOption).join(" ")}`);
+}
+
+/** Prints the command that guards the files which the notices have found. */
+export function printFileOffer({ state }: Guard, notices: readonly ScanFinding[], output: Output): void {
+  const findings = notices.filter(({ reason }) => reason === "files-unguarded");
+  const columns = findings.flatMap(({ table, columns }) => columns.map((column) => `${table}:${column}`));
+  if (columns.length === 0) return;
+
+  const keptOptions = toCommandOptions(state).options.filter(
+    ([option, value]) => option !== "--file" || !columns.some((column) => value?.startsWith(`${column}=`)),
+  );
+  const fileOptions = columns.map((column): CommandOption => ["--file", `${column}=FOLDER`]);
+  output.line(sanitize(`To guard the files of ${columns.join(", ")}, put their folder in place of FOLDER, and run:`));
+  output.line(formatReplaceCommand(state.settings().name, [...keptOptions, ...fileOptions]));
+  output.line("Then scan, and accept the rule for them that guard suggest proposes.");
+}
+
+export function warnOfVault({ vault }: { readonly vault?: string | undefined }, output: Output): void {
+  if (vault !== undefined)
+    output.note("With --vault, a restore of the server loses the values moved since its backup. Use --keep instead.");
 }
 
 export function formatScanSummary({

@@ -1,6 +1,7 @@
 /** Shared by the guard's commands: their options, the guard, and its signer. */
 
 import {
+  addIdentityOptions,
   addOptions,
   asAttestryError,
   connectVault,
@@ -41,6 +42,13 @@ export function addTokenOption(command: Command, role: string, helpPrefix = ""):
   return command.option("--token-file <file>", `${helpPrefix}file with a token of the role ${role} (${fallback})`);
 }
 
+/** The options of a command that signs scans. */
+export function addScanOptions(command: Command, jsonHelp: string): Command {
+  return addGuardOptions(addIdentityOptions(addTokenOption(command, "creator", "with --vault: ")), jsonHelp);
+}
+
+export type ScanOptions = GuardOptions & IdentityOptions;
+
 /** Returns a function that opens the vault. The token is read only then, since only `--vault` needs one. */
 export function createVaultGetter(options: GuardOptions, role: string): () => VaultClient {
   return () => connectVault(options, `a token with the role ${role}`);
@@ -63,7 +71,7 @@ export async function connectNotary(options: GuardOptions): Promise<GuardIssuer[
   return (await contactNotary(serverUrl(options.server), dataFolder(options.data))).notary;
 }
 
-export async function loadIssuer(options: GuardOptions & IdentityOptions, output: Output): Promise<GuardIssuer> {
+export async function loadIssuer(options: ScanOptions, output: Output): Promise<GuardIssuer> {
   const target = {
     server: serverUrl(options.server),
     dataDir: dataFolder(options.data),

@@ -2,27 +2,18 @@
 import { userInfo } from "node:os";
 import {
   addExamplesHelp,
-  addIdentityOptions,
   addNotesHelp,
   addOptions,
   checkText,
   type ExitCode,
-  type IdentityOptions,
   type OptionsOf,
   repeated,
   setAction,
 } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
-import { moveRule, readLoggedScan, type ScanResult } from "../scanner/index.ts";
-import {
-  addGuardOptions,
-  addTokenOption,
-  connectNotary,
-  type GuardOptions,
-  loadIssuer,
-  withGuard,
-} from "./guard-options.ts";
+import { moveRule, readLoggedScan } from "../scanner/index.ts";
+import { addScanOptions, connectNotary, loadIssuer, type ScanOptions, withGuard } from "./guard-options.ts";
 import { scanOnce } from "./scan-commands.ts";
 
 const flags = {
@@ -31,7 +22,7 @@ const flags = {
   "--by <person>": "who decides this (default: your user name on this machine)",
 };
 
-type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
+type Options = OptionsOf<typeof flags> & ScanOptions;
 
 export function configureMoveRule(guard: Command): void {
   const command = guard
@@ -45,10 +36,7 @@ export function configureMoveRule(guard: Command): void {
     .argument("<table>", "the table")
     .argument("<column>", "the column, as the alarm names it");
   addOptions(command, flags);
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(command, "creator", "with --vault: ")),
-    "print the scan's JSON object",
-  );
+  addScanOptions(command, "print the scan's JSON object");
   addExamplesHelp(command, {
     "attestry guard move-rule county deeds price --to price_cents": "after price was replaced",
     "attestry guard move-rule county deeds owner --to first_name --to last_name": "after a split",
@@ -66,15 +54,9 @@ export function configureMoveRule(guard: Command): void {
       await readLoggedScan(openedGuard.state, await connectNotary(options), undefined);
       const issuer = await loadIssuer(options, output);
       await moveRule(openedGuard.state, { table: String(table), column: String(column), targets, by });
-      const exitCode = await scanOnce(openedGuard, issuer, output, { isAlarm: hasOtherAlarm });
+      const exitCode = await scanOnce(openedGuard, issuer, output, { ownReasons: ["settings-changed", "rule-moved"] });
       if (exitCode === 0) output.line("These alarms only record your change, so the exit code is 0.");
       return exitCode;
     }),
-  );
-}
-
-function hasOtherAlarm({ alarms }: ScanResult): boolean {
-  return alarms.some(({ reasons }) =>
-    reasons.some((reason) => reason !== "settings-changed" && reason !== "rule-moved"),
   );
 }

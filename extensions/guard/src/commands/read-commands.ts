@@ -27,7 +27,7 @@ import {
   summarizeScans,
   toCommandOptions,
 } from "../scanner/index.ts";
-import { formatAlarm, formatChange, formatGroup, formatOption, formatScanSummary } from "./format-scan.ts";
+import { formatAlarm, formatChange, formatGroup, formatReplaceCommand, formatScanSummary } from "./format-scan.ts";
 import {
   addGuardOptions,
   addTokenOption,
@@ -178,7 +178,7 @@ export function configureLists(guard: Command): void {
         const { names, options: guardOptions } = toCommandOptions(state);
         output.line(sanitize(`  ${source}: ${names.join(", ")}`));
         output.line("  To change its settings, edit this:");
-        output.line(sanitize(`  attestry guard add ${name} --replace ${guardOptions.map(formatOption).join(" ")}`));
+        output.line(formatReplaceCommand(name, guardOptions));
       }).catch((error: unknown) => {
         // The state is locked against readers only during a first scan.
         if (!isAttestryError(error) || error.code !== "CONFLICT_LOCKED") throw error;

@@ -3,13 +3,11 @@
 import {
   addExamplesHelp,
   addExitCodesHelp,
-  addIdentityOptions,
   addNotesHelp,
   addOptions,
   asAttestryError,
   type CommandContext,
   type ExitCode,
-  type IdentityOptions,
   isLoopback,
   type OptionsOf,
   type Output,
@@ -27,11 +25,10 @@ import {
   type ListenOptions,
   listenForVouchers,
   runGuard,
-  type ScanResult,
   scanGuard,
 } from "../scanner/index.ts";
-import { printScanResult } from "./format-scan.ts";
-import { addGuardOptions, addTokenOption, type GuardOptions, loadIssuer, withGuard } from "./guard-options.ts";
+import { printFileOffer, printScanResult, warnOfVault } from "./format-scan.ts";
+import { addScanOptions, loadIssuer, type ScanOptions, withGuard } from "./guard-options.ts";
 
 const runFlags = {
   "--every <seconds>": { help: "time from one scan to the next", defaultValue: "3600" },
@@ -45,7 +42,7 @@ const runFlags = {
   "--tls-key <file>": "its private key (PEM)",
 };
 
-type RunOptions = OptionsOf<typeof runFlags> & GuardOptions & IdentityOptions;
+type RunOptions = OptionsOf<typeof runFlags> & ScanOptions;
 
 const scanNotes: readonly string[] = [
   "It needs temporary room for the tables' text.",
@@ -63,10 +60,7 @@ export function configureScan(guard: Command): void {
     .description("Reads the tables in one snapshot, names what changed since the last scan, and registers their state.")
     .argument("<name>", "the guard's name")
     .option("--every <seconds>", "for a job: the time until its next run, so that the server notices if none comes");
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(scanCommand, "creator", "with --vault: ")),
-    "print one JSON object with rows, added, changed, removed, alarms, …",
-  );
+  addScanOptions(scanCommand, "print one JSON object with rows, added, changed, removed, alarms, …");
   addExamplesHelp(scanCommand, {
     "attestry guard scan county": "once, by hand",
     "attestry guard scan county --every 86400": "from a nightly job, so that a missed night raises an alarm",
@@ -77,7 +71,7 @@ export function configureScan(guard: Command): void {
       "3 the scan or its delivery failed",
   );
   addNotesHelp(scanCommand, scanNotes);
-  setAction<GuardOptions & IdentityOptions & { readonly every?: string }>(scanCommand, ({ output }, options, name) =>
+  setAction<ScanOptions & { readonly every?: string }>(scanCommand, ({ output }, options, name) =>
     withGuard(options, name, async (openedGuard) => {
       const intervalSeconds =
         options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 400 * 86_400);
@@ -91,10 +85,7 @@ export function configureScan(guard: Command): void {
     .description("Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.")
     .argument("<name>", "the guard's name");
   addOptions(runCommand, runFlags);
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(runCommand, "creator", "with --vault: ")),
-    "print one JSON object for the start, and for each scan or failure",
-  );
+  addScanOptions(runCommand, "print one JSON object for the start, and for each scan or failure");
   addExamplesHelp(runCommand, { "attestry guard run land --every 900": "scans four times an hour" });
   addNotesHelp(runCommand, ["While the server cannot store files, earlier versions of rows stay on this machine."]);
   setAction<RunOptions>(runCommand, (context, options, name) =>
@@ -102,21 +93,22 @@ export function configureScan(guard: Command): void {
   );
 }
 
-/** Scans, and prints the result. @param isAlarm whether that result is to end with 1; by default if it has any alarm */
+interface ScanRequest {
+  readonly intervalSeconds?: number | undefined;
+  readonly accept?: Acceptance;
+  /** The reasons of the alarms that only record the user's own decision. They leave the exit code at 0. */
+  readonly ownReasons?: readonly string[];
+}
+
+/** Scans, and prints the result. */
 export async function scanOnce(
   guard: Guard,
   issuer: GuardIssuer,
   output: Output,
-  {
-    intervalSeconds,
-    accept,
-    isAlarm,
-  }: {
-    readonly intervalSeconds?: number | undefined;
-    readonly accept?: Acceptance;
-    readonly isAlarm?: (result: ScanResult) => boolean;
-  },
+  { intervalSeconds, accept, ownReasons = [] }: ScanRequest,
 ): Promise<ExitCode> {
+  warnOfVault(guard.state.settings(), output);
+
   let exitCode: ExitCode = 0;
   const deferredErrors: AttestryError[] = [];
   const warn = (summary: string, cause: unknown): void => {
@@ -125,7 +117,8 @@ export async function scanOnce(
   };
   await scanGuard(guard, { ...issuer, warn }, { kind: "scan", every: intervalSeconds, accept }, (result) => {
     printScanResult(result, output);
-    exitCode = (isAlarm?.(result) ?? result.alarmCount > 0) ? 1 : 0;
+    if (result.scan === 1) printFileOffer(guard, result.notices, output);
+    exitCode = result.alarms.some(({ reasons }) => reasons.some((reason) => !ownReasons.includes(reason))) ? 1 : 0;
   });
   for (const error of deferredErrors) printError(error, output);
   return exitCode || (deferredErrors[0]?.facts.exit ?? 0);
@@ -140,6 +133,7 @@ async function runGuardService(
   const pollSeconds = parseWholeNumber(options.poll, "--poll", 1, 3600);
   const { name, vouchToken } = guard.state.settings();
   const listenSettings = vouchToken === undefined ? undefined : parseListenOptions(options);
+  warnOfVault(guard.state.settings(), output);
   const issuer = await loadIssuer(options, output);
   const listener = listenSettings && (await listenForVouchers(guard.state, listenSettings));
   const stop = new AbortController();

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { mkdirSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
@@ -18,14 +20,20 @@ test("rules and columns to ignore are proposed from ordinary work, and their acc
   // One batch is no reason to ignore the fee.
   sql("county.db", "UPDATE deeds SET updated_at = 1; INSERT INTO deeds (id) VALUES (31); UPDATE cases SET fee = 6");
   await guard.scan();
-  assert.deepEqual(await proposed(), ["deeds.updated_at", "deeds:append-only", "cases:fixed:filed"]);
+  assert.deepEqual(await proposed(), [
+    "deeds.updated_at",
+    "deeds:append-only",
+    "deeds:no-delete",
+    "cases:fixed:filed",
+    "cases:no-delete",
+  ]);
   const { stdout } = await run(["guard", "suggest", "county", ...notaryArgs], { home });
   assert.match(stdout, /ignore deeds.updated_at\n.*30 rows.*\n.*stop noticing any change of updated_at in deeds/);
   assert.match(stdout, /^! The guard has seen too little: less than 7 days/);
   await guard.fails(2, /cases.fee is not proposed/, "suggest", "--accept", "rules", "--accept", "cases.fee");
   await guard.fails(2, /Also accept deeds.updated_at/, "suggest", "--accept", "deeds:append-only");
 
-  assert.match(stdout, /cases:fixed:filed\n.*\n.*A removed row would only be listed/);
+  assert.match(stdout, /cases:fixed:filed\n.*\n.*This rule alone allows removing a row/);
   const accepted = await run(["guard", "suggest", "county", "--accept", "all", "--by", "Ruth Chen", ...notaryArgs], {
     home,
   });
@@ -36,8 +44,54 @@ test("rules and columns to ignore are proposed from ordinary work, and their acc
   assert.match(status, /table "cases" \("filed"\): fixed, accepted by Ruth Chen: /);
   assert.deepEqual(await proposed(), []);
   const { stdout: listed } = await run(["guard", "list", ...notaryArgs], { home });
-  assert.match(listed, /--rule "?deeds:append-only"? --rule "?cases:fixed:filed"? --ignore "?deeds.updated_at/);
+  assert.match(listed, /--rule "?deeds:append-only"? .* --rule "?cases:fixed:filed"? .* --ignore "?deeds.updated_at/);
   sql("county.db", "UPDATE deeds SET updated_at = 2; UPDATE deeds SET owner = 'a thief' WHERE id = 4");
   sql("county.db", "UPDATE cases SET filed = 'sunday' WHERE id = 2");
   assert.deepEqual((await guard.scan()).said, ["append-only deeds 4 owner", "fixed cases 2 filed"]);
+});
+
+test("an existing guard is offered a rule against deletion and its files, and its own rule means what it did", async () => {
+  const guard = guardOf("older", home, notaryArgs);
+  const attestry = (...args: string[]) => run([...args, ...notaryArgs], { home });
+  const source = deeds("older", 5);
+  mkdirSync(join(home, "scans"));
+  for (const id of [1, 2]) writeFileSync(join(home, "scans", `${id}.PDF`), `deed ${id}`);
+  sql("older.db", "ALTER TABLE deeds ADD doc; UPDATE deeds SET doc = id || '.PDF' WHERE id < 3");
+  await guard.fails(2, /needs --file deeds:COLUMN=FOLDER/, "add", ...source, "--rule", "deeds:fixed-files");
+  await guard.begin(...source, "--rule", "deeds:fixed:owner");
+  sql("older.db", "DELETE FROM deeds WHERE id = 5");
+  assert.deepEqual((await guard.scan()).said, []);
+  sql("older.db", "UPDATE deeds SET status = 'returned'");
+  await guard.scan();
+
+  // With a wrong folder, the offer is repeated.
+  for (const folder of ["notary", "scans"]) {
+    const { stdout } = await attestry("guard", "suggest", "older");
+    assert.match(stdout, /! deeds lost 1 row, so no rule against deletion is proposed/);
+    const command = /attestry (guard add .*)/.exec(stdout)?.[1] ?? "";
+    assert.equal((await attestry(...command.replaceAll(/["']/g, "").replace("FOLDER", folder).split(" "))).code, 0);
+    await guard.scan();
+  }
+  assert.doesNotMatch((await attestry("guard", "suggest", "older")).stdout, /FOLDER/);
+
+  const names = ["--accept", "deeds:no-delete", "--accept", "deeds:fixed-files"];
+  assert.equal((await guard.call("suggest", "--from", "3", ...names)).code, 0);
+  writeFileSync(join(home, "scans", "1.PDF"), "forged");
+  sql("older.db", "DELETE FROM deeds WHERE id = 2; UPDATE deeds SET owner = 'a thief' WHERE id = 3");
+  assert.deepEqual((await guard.scan()).said, [
+    "append-only deeds 2 removed",
+    "fixed deeds 1 doc (content)",
+    "fixed deeds 3 owner",
+  ]);
+});
+
+test("--vault works, and warns at each use", async () => {
+  for (const args of [
+    ["add", "vaulted", ...deeds("vaulted", 2), "--vault", "general"],
+    ["scan", "vaulted"],
+  ]) {
+    const { code, stderr } = await run(["guard", ...args, ...notaryArgs], { home });
+    assert.equal(code, 0);
+    assert.match(stderr, /a restore of the server loses .* Use --keep instead/);
+  }
 });

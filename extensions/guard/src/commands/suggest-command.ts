@@ -2,12 +2,10 @@
 import { userInfo } from "node:os";
 import {
   addExamplesHelp,
-  addIdentityOptions,
   addOptions,
   checkText,
   type ExitCode,
   formatCount,
-  type IdentityOptions,
   type OptionsOf,
   parseWholeNumber,
   quotePath,
@@ -16,22 +14,9 @@ import {
   setAction,
 } from "@attestry/cli/internal/commands";
 import type { Command } from "commander";
-import {
-  acceptProposals,
-  minObservedDays,
-  type Proposal,
-  readLoggedScan,
-  type ScanResult,
-  suggest,
-} from "../scanner/index.ts";
-import {
-  addGuardOptions,
-  addTokenOption,
-  connectNotary,
-  type GuardOptions,
-  loadIssuer,
-  withGuard,
-} from "./guard-options.ts";
+import { acceptProposals, minObservedDays, type Proposal, readLoggedScan, suggest } from "../scanner/index.ts";
+import { printFileOffer } from "./format-scan.ts";
+import { addScanOptions, connectNotary, loadIssuer, type ScanOptions, withGuard } from "./guard-options.ts";
 import { scanOnce } from "./scan-commands.ts";
 
 const flags = {
@@ -46,7 +31,7 @@ const tooShortWarning =
   `! The guard has seen too little: less than ${minObservedDays} days. ` +
   "Ordinary work that it has not seen yet may break these rules, and raise false alarms.";
 
-type Options = OptionsOf<typeof flags> & GuardOptions & IdentityOptions;
+type Options = OptionsOf<typeof flags> & ScanOptions;
 
 export function configureSuggest(guard: Command): void {
   const command = guard
@@ -58,10 +43,7 @@ export function configureSuggest(guard: Command): void {
     )
     .argument("<name>", "the guard's name");
   addOptions(command, flags);
-  addGuardOptions(
-    addIdentityOptions(addTokenOption(command, "creator", "with --accept and --vault: ")),
-    "print one JSON object with proposals, or one with accepted and then the scan's",
-  );
+  addScanOptions(command, "print one JSON object with proposals, or one with accepted and then the scan's");
   addExamplesHelp(command, {
     "attestry guard suggest county": "after a week of ordinary work",
     "attestry guard suggest county --accept deeds:append-only --accept deeds.updated_at": "accepts two",
@@ -72,6 +54,8 @@ export function configureSuggest(guard: Command): void {
       await readLoggedScan(openedGuard.state, await connectNotary(options), undefined);
       const suggestion = suggest(openedGuard.state, firstScan);
       if (suggestion.isTooShort) output.line(tooShortWarning);
+      for (const { table, rows } of suggestion.removals)
+        output.line(sanitize(`! ${table} lost ${formatCount(rows, "row")}, so no rule against deletion is proposed.`));
       if (options.accept === undefined) {
         const { proposals, since, until } = suggestion;
         output.printJson({ guard: name, ...suggestion });
@@ -81,6 +65,7 @@ export function configureSuggest(guard: Command): void {
         for (const line of formatProposalLines(proposals)) output.line(sanitize(line));
         const acceptHint = `Accept with: attestry guard suggest ${name} --accept ${quotePath(proposals[0]?.name ?? "")} (or rules, or all)`;
         output.line(proposals.length === 0 ? "There is nothing to propose." : sanitize(acceptHint));
+        printFileOffer(openedGuard, suggestion.notices, output);
         return 0;
       }
       const acceptedBy = options.by ?? userInfo().username;
@@ -95,15 +80,14 @@ export function configureSuggest(guard: Command): void {
       output.line(
         `Accepted ${formatCount(accepted.length, "proposal")}. Scanning now, to log that as an alarm for a registrar to confirm:`,
       );
-      const exitCode = await scanOnce(openedGuard, issuer, output, { isAlarm: hasOtherAlarm });
+      const exitCode = await scanOnce(openedGuard, issuer, output, {
+        ownReasons: ["settings-changed", "rule-accepted", "ignore-accepted"],
+      });
       if (exitCode === 0) output.line("These alarms only record your acceptance, so the exit code is 0.");
+      printFileOffer(openedGuard, suggestion.notices, output);
       return exitCode;
     }),
   );
-}
-
-function hasOtherAlarm({ alarms }: ScanResult): boolean {
-  return alarms.some(({ reasons }) => reasons.some((reason) => !/^settings-changed$|-accepted$/.test(reason)));
 }
 
 /** The columns that may be fixed in one table share their explanation. */
@@ -134,7 +118,13 @@ function explainProposal({
   if (kind === "fixed")
     return [
       `Unchanged, while other columns changed in ${formatCount(changed, "row")}. A new value would be an alarm.`,
-      "! A removed row would only be listed, and so would a row that is added under another key.",
+      "! This rule alone allows removing a row, and adding it again under another key.",
+    ];
+  if (kind === "no-delete") return ["No row was removed. Removing one would be an alarm; updates stay allowed."];
+  if (kind === "fixed-files")
+    return [
+      "Replacing or deleting a row's file would be an alarm. A row may get its first file later.",
+      "! The scans cannot tell whether ordinary work replaces files.",
     ];
   const exceptions =
     requiredIgnores.length === 0 ? "" : ` but in ${requiredIgnores.join(" and ")}, which must be ignored too`;

@@ -2,8 +2,11 @@
 import { AttestryError } from "@attestry/core";
 import type { ScanFinding } from "@attestry/core/row";
 
+/** The rules that name no column. */
+const tableRuleKinds = ["append-only", "no-delete", "fixed-files"] as const;
+
 export type GuardRule =
-  | { readonly kind: "append-only" }
+  | { readonly kind: (typeof tableRuleKinds)[number] }
   | { readonly kind: "fixed"; readonly column: string }
   /** A closed row must not change. It is closed if the column equals `value` or, without `value`, is not null. */
   | { readonly kind: "closed"; readonly column: string; readonly value?: string };
@@ -79,12 +82,15 @@ export function splitTablePrefix(
   return [table, text.slice(table.length + 1)];
 }
 
-/** `append-only`, `fixed:COLUMN`, `closed:COLUMN` or `closed:COLUMN=VALUE`. @throws USAGE */
+export const ruleForms = `${tableRuleKinds.join(", ")}, fixed:COLUMN or closed:COLUMN=VALUE`;
+
+/** @throws USAGE */
 export function parseRule(text: string, table: string, columns: readonly string[]): GuardRule {
-  if (text === "append-only") return { kind: text };
+  const tableKind = tableRuleKinds.find((kind) => kind === text);
+  if (tableKind !== undefined) return { kind: tableKind };
   const [, kind, rest = ""] = /^(fixed|closed):(.+)$/s.exec(text) ?? [];
   if (kind !== "fixed" && kind !== "closed")
-    throw usageError(`--rule takes TABLE:append-only, TABLE:fixed:COLUMN or TABLE:closed:COLUMN=VALUE, not "${text}".`);
+    throw usageError(`--rule takes TABLE: followed by ${ruleForms}, not "${text}".`);
   if (columns.includes(rest)) return { kind, column: rest };
   const column = findLongest(columns.filter((name) => rest.startsWith(`${name}=`)));
   if (kind === "closed" && column !== undefined) return { kind, column, value: rest.slice(column.length + 1) };
@@ -92,7 +98,7 @@ export function parseRule(text: string, table: string, columns: readonly string[
 }
 
 export function encodeRule(rule: GuardRule): string {
-  if (rule.kind === "append-only") return rule.kind;
+  if (!("column" in rule)) return rule.kind;
   return `${rule.kind}:${rule.column}${"value" in rule ? `=${rule.value}` : ""}`;
 }
 

@@ -38,7 +38,7 @@ export function moveRule(state: GuardState, { table, column, targets, by }: Rule
       );
     const destinations = targets.map((target) => parseTarget(target, table, knownTable));
     const movedRules = rules.flatMap((rule): GuardRule[] => {
-      if (rule.kind === "append-only" || !isMoved(rule)) return [rule];
+      if (!("column" in rule) || !isMoved(rule)) return [rule];
       return destinations.map((to) => (rule.kind === "closed" ? { ...rule, ...to } : { ...rule, column: to.column }));
     });
     const movedFiles = files?.flatMap((file) =>

@@ -234,9 +234,10 @@ async function planTable(
       layout.columns.find((candidate) => candidate.name === columnName) ??
       layout.columns.find((candidate) => hasNameOrAlias(candidate, columnName));
     const currentRule = "column" in rule && column ? { ...rule, column: column.name } : rule;
-    if (rule.kind !== "append-only" && column === undefined)
-      throw usageError(`--rule ${text}: that column is ignored.`);
-    if (rule.kind === "fixed" && layout.isKeyless) throw usageError(`--rule ${text} needs a key. ${hint}`);
+    if ("column" in rule && column === undefined) throw usageError(`--rule ${text}: that column is ignored.`);
+    if (rule.kind === "fixed-files" && !layout.columns.some(({ contentOf }) => contentOf))
+      throw usageError(`--rule ${text} needs --file ${name}:COLUMN=FOLDER.`);
+    if (rule.kind.startsWith("fixed") && layout.isKeyless) throw usageError(`--rule ${text} needs a key. ${hint}`);
     const rows = await countCoveredRows(snapshot, layout.sourceTable, currentRule).catch((error: unknown) => {
       throw isTableFault(error) ? usageError(`--rule ${text} cannot be applied. ${error.message}`) : error;
     });

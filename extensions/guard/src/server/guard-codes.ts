@@ -34,6 +34,6 @@ export const guardCodes: Readonly<Record<GuardCode, CodeDefinition>> = {
   ),
   "guard-unreadable": stalled("a guard cannot read tables", ({ about, count }) => [
     `Tables that the guard ${about} could not find or read in its last scan: ${count}.`,
-    'Let its login read them, or leave them out: edit and run the command that attestry guard list prints. With --all, add --ignore "TABLE.*". Then scan again.',
+    'An old export and unreadable files count too. Let the guard read them, or leave them out: edit and run the command that attestry guard list prints. With --all, add --ignore "TABLE.*". Then scan again.',
   ]),
 };

@@ -51,6 +51,12 @@ export function countUnreadableTables(
     .reduce((sum, { more = 1 }) => sum + more, 0);
 }
 
+/** An old export, or files that can no longer be read, count as a table that was not read. */
+function countUnreadParts({ alarms, notices }: ScanReport): number {
+  const partlyRead = alarms.filter(({ reason }) => reason === "source-stale" || reason === "content-unreadable");
+  return countUnreadableTables([...alarms, ...notices]) + partlyRead.length;
+}
+
 /** A guard without any table watches nothing. Guards of version 0.5 may report a missing table only once. */
 function countVanishedTables(previous: GuardSummary | undefined, { tables }: ScanReport): number {
   if (previous === undefined || tables.length > 0) return 0;
@@ -91,7 +97,7 @@ export function addReport(previous: GuardSummary | undefined, { entry, scan, rep
     // A step that only follows the stream tries no table that was unreadable.
     unreadableTables:
       kind === "scan"
-        ? countUnreadableTables([...report.alarms, ...report.notices]) || countVanishedTables(previous, report)
+        ? countUnreadParts(report) || countVanishedTables(previous, report)
         : previous && (previous.unreadableTables ?? countUnreadableTables(previous.notices)),
     tables: report.tables.map(({ name, rows }) => ({ name, rows })),
     notices: limitFindings(rankFindings(report.notices), maxNotices).map(toFindingJson),

@@ -2,7 +2,7 @@
  * The reasons of a guard's alarms and notices (docs/format/guard.md), in English. A reason is an alarm, except:
  *
  * - `table-added`, `column-added`, `partition-added`, `partition-removed`, `source-restored`, `table-unfollowed`,
- *   `table-keyless`, `table-linked`, `column-unsupported`, `slot-unbounded` and `undelivered` are notices.
+ *   `table-keyless`, `table-linked`, `column-unsupported`, `files-unguarded`, `slot-unbounded` and `undelivered` are notices.
  * - `rule-idle` is a notice between scans, while only the stream is read.
  * - `gap-slot-waiting` is a notice while the guard is waiting for its first slot.
  * - `column-withheld` and `content-unreadable` are notices if the column or content was not guarded before.
@@ -44,6 +44,7 @@ const reasonDescriptions: Readonly<Record<string, string>> = {
   "column-withheld": "the login may not read the column, so it is not guarded",
   "column-unsupported": "the guard cannot read attachments or lists of values, so the column is not guarded",
   "content-unreadable": "the guard may not read the file or large object that the column names",
+  "files-unguarded": "the column seems to name files, which are not guarded until --file names their folder",
   "key-repeated": "the key is null, or another row has it too",
   "key-replaced": "the table has another key, or none; its rows were compared by the earlier one",
   "table-keyless": "the table has no key, so the application cannot vouch for its rows",

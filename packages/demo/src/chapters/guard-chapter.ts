@@ -56,8 +56,7 @@ export const guardChapter: Chapter<GuardView> = {
       ...sourceArgs,
       "--rule",
       "assessments:fixed:value",
-      "--vault",
-      "general",
+      "--keep",
     );
     const scanCommand = attestryCommand("guard", "scan", guardName);
     const rowArgs = [guardName, "assessments", String(editedAccount), "--scan", "1", "--columns", "value"];

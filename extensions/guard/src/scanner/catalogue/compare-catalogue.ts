@@ -128,7 +128,7 @@ function findLapsedColumns(
   previous: KnownTable | undefined,
   ignore: GuardSettings["ignore"],
 ): string[] {
-  if (rules.every(({ kind }) => kind === "fixed")) return [];
+  if (!rules.some(({ kind }) => kind === "append-only" || kind === "closed")) return [];
   const covered = [...(previous?.columns.map((column) => column.name) ?? []), ...(previous?.lapsed ?? [])];
   return withheldColumns.filter((column) => covered.includes(column) && !isIgnored(ignore, [name, called], column));
 }

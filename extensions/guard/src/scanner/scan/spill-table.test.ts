@@ -6,7 +6,7 @@ import type { TableLayout } from "../catalogue/table-layout.ts";
 import type { Snapshot } from "../sources/snapshot.ts";
 import { createKeyHasher } from "../state/cells.ts";
 import { createBucketSorter, openScratchFile } from "./bucket-sorter.ts";
-import { createSpilledRows, spillTable } from "./spill-table.ts";
+import { createSpilledRows, readTable } from "./spill-table.ts";
 
 function createSpill(t: TestContext) {
   const scratch = openScratchFile(temporaryFolder(t));
@@ -27,7 +27,7 @@ test("a scan that is stopped reads no further batch", async (t) => {
     yield* [[["1"]], [["2"]]];
   };
   const options = { rate: undefined, signal: AbortSignal.abort() };
-  await assert.rejects(spillTable({ readRows } as Snapshot, {} as TableLayout, spilled, options), {
+  await assert.rejects(readTable({ readRows } as Snapshot, {} as TableLayout, spilled.add, options), {
     name: "AbortError",
   });
   assert.equal(spilled.sorter.count(), 1);
@@ -40,7 +40,7 @@ test("a scan reads no faster than its rate, in batches of a tenth of a second", 
     yield [["1"], ["2"], ["3"]];
   };
   const start = performance.now();
-  await spillTable({ readRows } as Snapshot, {} as TableLayout, createSpill(t).spilled, {
+  await readTable({ readRows } as Snapshot, {} as TableLayout, createSpill(t).spilled.add, {
     rate: 30,
     signal: undefined,
   });

@@ -77,17 +77,6 @@ export async function readTable(
   }
 }
 
-/** Reads a table into the sorter. */
-export async function spillTable(
-  snapshot: Snapshot,
-  layout: TableLayout,
-  target: SpilledRows,
-  options: Parameters<typeof readTable>[3],
-): Promise<void> {
-  await readTable(snapshot, layout, target.add, options);
-  target.sorter.finishWriting();
-}
-
 /** Sorts rows again: by another key, or with further values. */
 export async function resortRows(
   source: SpilledRows,

@@ -3,15 +3,18 @@ import { fallbackIf } from "@attestry/core/internal/fallback";
 import { hasNameOrAlias, type KnownColumn, type KnownTable } from "../catalogue/known-catalogue.ts";
 import type { TableLayout } from "../catalogue/table-layout.ts";
 import type { GuardRule } from "../guard-settings.ts";
-import { isTableFault, type Snapshot } from "../sources/snapshot.ts";
+import { contentPlaceholders, isTableFault, type Snapshot } from "../sources/snapshot.ts";
 import { isCellKnown, matchesCellHash } from "../state/cells.ts";
 
 export interface TableRules {
   readonly isAppendOnly: boolean;
+  readonly forbidsRemoval: boolean;
   /** The names of the columns that may never change. A file or large object counts with the column that names it. */
   readonly fixedColumns: ReadonlySet<string>;
   /** @param cells of a stored row */
   isClosed(cells: Buffer): boolean;
+  /** Whether the column may no longer change in a stored row. `fixed-files` lets a row get its first file later. */
+  isFixed(column: string, cells: Buffer): boolean;
 }
 
 /** @param storedColumns the columns of the stored rows */
@@ -39,9 +42,21 @@ export function rulesOf(
     );
     return columnIndexes.map((columnIndex) => ({ columnIndex, texts }));
   });
+  const hasRule = (kind: GuardRule["kind"]): boolean => rules.some((rule) => rule.kind === kind);
+  const fixedFiles = columns.filter(
+    ({ contentOf, storedIndex }) => hasRule("fixed-files") && contentOf !== undefined && storedIndex >= 0,
+  );
+  const hasFile = (cells: Buffer, index: number): boolean =>
+    isCellKnown(cells, index) &&
+    ![null, contentPlaceholders.missing].some((text) => matchesCellHash(cells, index, text));
+
   return {
-    isAppendOnly: rules.some(({ kind }) => kind === "append-only"),
+    isAppendOnly: hasRule("append-only"),
+    forbidsRemoval: hasRule("no-delete"),
     fixedColumns,
+    isFixed: (column, cells) =>
+      fixedColumns.has(column) ||
+      fixedFiles.some((file) => [file.name, file.contentOf].includes(column) && hasFile(cells, file.storedIndex)),
     isClosed: (cells) =>
       closedTests.some(
         ({ columnIndex, texts }) =>
@@ -58,7 +73,7 @@ export function rulesOf(
  */
 export function findIneffectiveRules(rules: readonly GuardRule[], { columns, isKeyless }: TableLayout): string[] {
   return rules.flatMap((rule) => {
-    if (rule.kind === "append-only") return [];
+    if (!("column" in rule)) return [];
     const isIneffective =
       !columns.some((column) => hasNameOrAlias(column, rule.column) && !column.guessedAliases?.includes(rule.column)) ||
       (isKeyless && rule.kind === "fixed");

@@ -10,6 +10,7 @@ import { createConversion } from "../values/conversion.ts";
 import type { BucketSorter } from "./bucket-sorter.ts";
 import { type CompareOptions, compareTable } from "./compare-table.ts";
 import { createKeyRestorer, type KeyColumnChange } from "./earlier-keys.ts";
+import { createFileColumnFinder } from "./find-file-columns.ts";
 import type { FollowedTable } from "./follow-stream.ts";
 import { withFileHashes } from "./hash-files.ts";
 import {
@@ -17,9 +18,9 @@ import {
   hashRowKey,
   keyingOf,
   type RowKeying,
+  readTable,
   resortRows,
   type SpilledRows,
-  spillTable,
 } from "./spill-table.ts";
 import { findIneffectiveRules, readSpellings } from "./table-rules.ts";
 import { createTableStep, type ScanStep, type StoredTableInfo, type TableStep } from "./table-step.ts";
@@ -105,6 +106,9 @@ export function createTableRun(
   const createSpill = (spillKeying: RowKeying): SpilledRows =>
     createSpilledRows(createSorter(), spillKeying, step.hasherOf(name));
   const unreadableCounts = new Map<string, number>();
+  const fileColumnFinder = createFileColumnFinder(layout);
+  /** The columns for which a file was there. With a wrong folder, every file is missing. */
+  const columnsWithFiles = new Set<string | undefined>();
   const contentColumns = [...columns.entries()].filter(([, { contentOf }]) => contentOf !== undefined);
   let [spilled, tableStep]: [SpilledRows?, TableStep?] = [];
   const uncheckedCells = openUncheckedCells(step.state, name, knownTable.unchecked);
@@ -121,9 +125,12 @@ export function createTableRun(
 
   async function addFileHashes(row: Row): Promise<Row> {
     const fullRow = await withFileHashes(layout, row, signal);
-    for (const [index, column] of contentColumns)
-      if (fullRow[index] === contentPlaceholders.unreadable)
+    for (const [index, column] of contentColumns) {
+      const content = fullRow[index];
+      if (content && content !== contentPlaceholders.missing) columnsWithFiles.add(column.contentOf);
+      if (content === contentPlaceholders.unreadable)
         unreadableCounts.set(column.name, (unreadableCounts.get(column.name) ?? 0) + 1);
+    }
     return fullRow;
   }
 
@@ -138,8 +145,15 @@ export function createTableRun(
       const spellingResult = await readSpellings(snapshot, rules, layout, knownTable.spellings);
       knownTable = { ...knownTable, spellings: spellingResult.spellings };
       for (const column of spellingResult.ineffectiveColumns) ineffectiveColumns.add(column);
-      spilled = createSpill(keying);
-      await spillTable(snapshot, layout, spilled, { rate, signal });
+
+      const target = createSpill(keying);
+      spilled = target;
+      const addRow = (row: Row): void => {
+        target.add(row);
+        fileColumnFinder.add(row);
+      };
+      await readTable(snapshot, layout, addRow, { rate, signal });
+      target.sorter.finishWriting();
     },
     toFollowedTable: () =>
       previousKeying && !previousKeying.isKeyless
@@ -174,9 +188,13 @@ export function createTableRun(
       }
       const { withheldColumns, unsupportedColumns } = layout;
       const deniedColumns = withheldColumns.filter((column) => !unsupportedColumns.includes(column));
-      if (deniedColumns.length > 0) step.notices.push(createFinding("column-withheld", name, deniedColumns));
-      if (unsupportedColumns.length > 0)
-        step.notices.push(createFinding("column-unsupported", name, unsupportedColumns));
+      const unguardedColumnsByReason = {
+        "column-withheld": deniedColumns,
+        "column-unsupported": unsupportedColumns,
+        "files-unguarded": fileColumnFinder.list().filter((column) => !columnsWithFiles.has(column)),
+      };
+      for (const [reason, names] of Object.entries(unguardedColumnsByReason))
+        if (names.length > 0) step.notices.push(createFinding(reason, name, names));
       for (const [column, count] of unreadableCounts)
         step.notices.push({ ...createFinding("content-unreadable", name, [column]), rows: count });
       const baseDescription = {

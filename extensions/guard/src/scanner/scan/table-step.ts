@@ -172,8 +172,11 @@ export function createTableStep(
     const columns = newValues === undefined ? storedNames : [...newValues.keys()];
     const reinsertion = kind === "added" && newValues ? reinsertions.check(text, newValues) : undefined;
     const isBrokenByReason: Record<string, boolean> = {
-      "append-only": rules.isAppendOnly && storedRow !== undefined,
-      fixed: kind === "changed" ? columns.some((column) => rules.fixedColumns.has(column)) : reinsertion === "changed",
+      "append-only": (rules.isAppendOnly && kind !== "added") || (rules.forbidsRemoval && kind === "removed"),
+      fixed:
+        storedRow && newValues
+          ? columns.some((column) => rules.isFixed(column, storedRow.cells))
+          : reinsertion === "changed",
       closed: storedRow !== undefined && rules.isClosed(storedRow.cells),
       unvouched: !layout.isKeyless && findUnvouchedColumns(rowChange).length > 0,
       unstreamed: foundBy === "missed" && columns.some(isStreamed),

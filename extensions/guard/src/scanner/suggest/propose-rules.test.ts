@@ -8,12 +8,19 @@ function changes(count: number, columns: string[], scan = 2, kind: Change["kind"
   return Array(count).fill({ scan, table: "deeds", key: "1", kind, columns, reasons: [], transaction: null });
 }
 
+type Options = Partial<Parameters<typeof proposeRules>[1] & { rows: number; name: string; noise: string }>;
+
 /** The proposals for a table of 40 rows, each with those that it needs. */
-function proposed(history: Change[], { rows = 40, name = "deeds", isAppendOnly = false, noise = "updated_at" } = {}) {
+function proposed(
+  history: Change[],
+  { rows = 40, name = "deeds", ruleKinds = [], hasFiles = false, noise = "updated_at" }: Options = {},
+) {
   const seen = new Map<string, TableActivity>();
   for (const change of history) countChange(seen, change);
   const table = { name, key: ["id"], columns: columnsOf("id", "owner", "score", noise), rows, root: "" };
-  return proposeRules(table, isAppendOnly, seen.get("deeds")).map(({ name, needs }) => [name, ...needs].join(" with "));
+  return proposeRules(table, { ruleKinds, hasFiles }, seen.get("deeds")).map(({ name, needs }) =>
+    [name, ...needs].join(" with "),
+  );
 }
 
 const stamped = (count: number): Change[] => changes(count, ["owner", "updated_at"]);
@@ -47,19 +54,27 @@ const all = ["id", "owner", "score", "updated_at"];
 for (const [what, history, options, expected] of [
   ["never changed", [], {}, ["deeds:append-only"]],
   ["only grew", changes(3, all, 2, "added"), {}, ["deeds:append-only"]],
-  ["only had noise", batches(20, 20), {}, ["deeds.score", "deeds:append-only with deeds.score"]],
-  ["had noise and a change", [...batches(20, 20), ...stamped(1)], {}, ["deeds.score"]],
+  ["only had noise", batches(20, 20), {}, ["deeds.score", "deeds:append-only with deeds.score", "deeds:no-delete"]],
+  ["had noise and a change", [...batches(20, 20), ...stamped(1)], {}, ["deeds.score", "deeds:no-delete"]],
   ["lost a row", changes(1, all, 2, "removed"), {}, []],
-  ["had one column changed", changes(1, ["owner"]), {}, ["deeds:fixed:score", "deeds:fixed:updated_at"]],
-  ["is empty", [], { rows: 0 }, []],
-  ["is append-only already", batches(20, 20), { isAppendOnly: true }, ["deeds.score"]],
-] satisfies [string, Change[], object, string[]][])
+  [
+    "had one column changed",
+    changes(1, ["owner"]),
+    {},
+    ["deeds:fixed:score", "deeds:fixed:updated_at", "deeds:no-delete"],
+  ],
+  ["is empty", [], { rows: 0 }, ["deeds:no-delete"]],
+  ["has files", changes(1, all), { hasFiles: true }, ["deeds:no-delete", "deeds:fixed-files"]],
+  ["has both rules", changes(1, all), { hasFiles: true, ruleKinds: ["no-delete", "fixed-files"] }, []],
+  ["is append-only already", batches(20, 20), { ruleKinds: ["append-only"] }, ["deeds.score"]],
+] satisfies [string, Change[], Options, string[]][])
   test(`a table that ${what} gets only the rules that its history kept`, () =>
     assert.deepEqual(proposed(history, options), expected));
 
 test("a rule for a table with fewer than ten writes has little evidence", () => {
   const table = { name: "deeds", key: ["id"], columns: [], rows: 50, root: "" };
-  const propose = (added: number) => proposeRules(table, false, { added, changed: 0, removed: 0, columns: new Map() });
+  const propose = (added: number) =>
+    proposeRules(table, { ruleKinds: [], hasFiles: false }, { added, changed: 0, removed: 0, columns: new Map() });
   assert.deepEqual(
     [9, 10].map((added) => propose(added)[0]?.hasLittleEvidence),
     [true, false],

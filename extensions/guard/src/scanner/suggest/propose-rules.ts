@@ -2,12 +2,13 @@
 
 import { isLargeGroup } from "@attestry/core/internal/findings";
 import type { TableDescription } from "@attestry/core/row";
+import type { GuardRule } from "../guard-settings.ts";
 import type { Change } from "../state/change-list.ts";
 
 export interface Proposal {
   /** What `--rule` or `--ignore` would take. A person accepts it by this name, which a later scan does not change. */
   readonly name: string;
-  readonly kind: "ignore" | "append-only" | "fixed";
+  readonly kind: "ignore" | Exclude<GuardRule["kind"], "closed">;
   readonly table: string;
   /** Null for a rule about the whole table. */
   readonly column: string | null;
@@ -65,38 +66,45 @@ function isNoise(name: string, { changed, columns }: TableActivity, rows: number
   );
 }
 
-/** @param description with only the columns that no rule names */
+/**
+ * @param description with only the columns that no rule names
+ * @param ruleKinds of the rules that the table has
+ */
 export function proposeRules(
   description: TableDescription,
-  isAppendOnly: boolean,
+  { ruleKinds, hasFiles }: { readonly ruleKinds: readonly GuardRule["kind"][]; readonly hasFiles: boolean },
   activity: TableActivity = createEmptyActivity(),
 ): Proposal[] {
   const { name: table, rows, key } = description;
   const { added, changed, removed } = activity;
   const hasLittleEvidence = !isLargeGroup({ rows: added + changed });
   const commonFields = { table, rows, added, changed, touched: 0, needs: [], hasLittleEvidence };
+  const proposeRule = (kind: Proposal["kind"], column: string | null = null): Proposal => ({
+    name: `${table}:${kind}${column === null ? "" : `:${column}`}`,
+    kind,
+    column,
+    ...commonFields,
+  });
+
   const nonKeyColumns = description.columns.map(({ name }) => name).filter((name) => !key.includes(name));
   // In a pattern, a star would match other names too.
   const noiseColumns = nonKeyColumns.filter(
     (name) => !`${table}${name}`.includes("*") && isNoise(name, activity, rows),
   );
-  const ignoreProposals = noiseColumns.map((column): Proposal => {
+  const proposals = noiseColumns.map((column): Proposal => {
     const touched = activity.columns.get(column)?.touched ?? 0;
     return { name: `${table}.${column}`, kind: "ignore", column, ...commonFields, touched };
   });
-  if (rows === 0 || isAppendOnly) return ignoreProposals;
-  if (removed === 0 && [...activity.columns.keys()].every((name) => noiseColumns.includes(name))) {
-    const needs = ignoreProposals.map(({ name }) => name);
-    return [
-      ...ignoreProposals,
-      { name: `${table}:append-only`, kind: "append-only", column: null, ...commonFields, needs },
-    ];
-  }
-  const unchangedColumns = nonKeyColumns.filter((name) => changed > 0 && !activity.columns.has(name));
-  return [
-    ...ignoreProposals,
-    ...unchangedColumns.map(
-      (column): Proposal => ({ name: `${table}:fixed:${column}`, kind: "fixed", column, ...commonFields }),
-    ),
-  ];
+  if (ruleKinds.includes("append-only")) return proposals;
+
+  const hasOnlyGrown = removed === 0 && activity.columns.keys().every((name) => noiseColumns.includes(name));
+  if (rows > 0 && hasOnlyGrown) {
+    proposals.push({ ...proposeRule("append-only"), needs: proposals.map(({ name }) => name) });
+    if (changed === 0) return proposals;
+  } else if (rows > 0 && changed > 0)
+    for (const column of nonKeyColumns) if (!activity.columns.has(column)) proposals.push(proposeRule("fixed", column));
+
+  if (removed === 0 && !ruleKinds.includes("no-delete")) proposals.push(proposeRule("no-delete"));
+  if (hasFiles && !ruleKinds.includes("fixed-files")) proposals.push(proposeRule("fixed-files"));
+  return proposals;
 }

@@ -11,6 +11,7 @@ import { acceptProposals, suggest } from "./suggest.ts";
 
 const columns = columnsOf("id", "owner", "price", "updated_at");
 const deeds = pinnedAt("deeds", "deeds", { columns });
+const noDelete = "deeds:no-delete";
 const stamped = Array(10).fill({ columns: ["updated_at"] });
 const namesIn = (state: GuardState, first?: number): string[] =>
   suggest(state, first).proposals.map(({ name }) => name);
@@ -48,8 +49,8 @@ test("proposals come from the scans since the one that is asked for, if their li
     changes: [{ columns: ["price"] }],
     catalogue: { tables: [deeds] },
   });
-  assert.deepEqual(namesIn(state), ["deeds:fixed:updated_at"]);
-  assert.deepEqual(namesIn(state, 3), ["deeds:fixed:owner", "deeds:fixed:updated_at"]);
+  assert.deepEqual(namesIn(state), ["deeds:fixed:updated_at", noDelete]);
+  assert.deepEqual(namesIn(state, 3), ["deeds:fixed:owner", "deeds:fixed:updated_at", noDelete]);
   state.db.exec("DELETE FROM changes WHERE scan = 2");
   assert.throws(() => suggest(state), { code: "VERIFY_AUDIT" });
 });
@@ -66,9 +67,15 @@ const fixedTax = { kind: "fixed", column: "tax" } as const;
 const onlyGrows = ["deeds:append-only"];
 
 for (const [what, changed, settings, pinned, expected] of [
-  ["a renamed column's changes count", ["owner"], {}, renamed, ["deeds:fixed:price"]],
-  ["a changed file counts for the column that names it", ["scan (content)"], {}, withFile, ["deeds:fixed:price"]],
-  ["a dropped column's changes count", ["tax"], {}, renamed, ["deeds:fixed:price", "deeds:fixed:holder"]],
+  ["a renamed column's changes count", ["owner"], {}, renamed, ["deeds:fixed:price", noDelete]],
+  [
+    "a changed file counts for the column that names it",
+    ["scan (content)"],
+    {},
+    withFile,
+    ["deeds:fixed:price", noDelete, "deeds:fixed-files"],
+  ],
+  ["a dropped column's changes count", ["tax"], {}, renamed, ["deeds:fixed:price", "deeds:fixed:holder", noDelete]],
   ["an ignored column's changes do not count", ["tax"], { ignore: ["deeds.tax"] }, renamed, onlyGrows],
   ["nor if its table has a new name", ["tax"], { ignore: ["t.tax"], ...ruled([], "t") }, renamed, onlyGrows],
   [
@@ -78,15 +85,22 @@ for (const [what, changed, settings, pinned, expected] of [
     { ...renamed, at: tableAt("s.deeds") },
     ["s.deeds:append-only"],
   ],
-  ["a ruled column gets no rule", ["price"], ruled([fixedTax, { kind: "closed", column: "owner" }]), renamed, []],
+  [
+    "a ruled column gets no rule",
+    ["price"],
+    ruled([fixedTax, { kind: "closed", column: "owner" }]),
+    renamed,
+    [noDelete],
+  ],
   ["an append-only table gets no rule", ["price"], ruled([fixedTax, { kind: "append-only" }]), renamed, []],
 ] satisfies [string, string[], Partial<GuardSettings>, KnownTable, string[]][])
   test(what, async (t) =>
     assert.deepEqual(namesIn(await createHistory(t, [{ columns: changed }], settings, [pinned])), expected),
   );
 
-test("a table that lost a row is not proposed as append-only", async (t) => {
-  assert.deepEqual(namesIn(await createHistory(t, [{ kind: "removed" }])), []);
+test("a table that lost a row is named, and gets no rule against deletion", async (t) => {
+  const { proposals, removals } = suggest(await createHistory(t, [{ kind: "removed" }]));
+  assert.deepEqual([proposals, removals], [[], [{ table: "deeds", rows: 1 }]]);
 });
 
 test("changes of ignored columns are no evidence that the others stay fixed", async (t) => {
@@ -108,7 +122,6 @@ test("a table that the stream left to the scans gets proposals, and an unreadabl
 for (const [what, names, message] of [
   ["a name that is not proposed", ["deeds.updated_at", "deeds.owner"], /deeds.owner is not proposed/],
   ["a rule without all that it needs", ["deeds:append-only", "deeds.updated_at"], /Also accept .* and deeds.synced/],
-  ["rules, if each needs a column to be ignored", ["rules"], /No such proposal/],
 ] as const)
   test(`accepting ${what} is refused, and changes no setting`, async (t) => {
     const noisy = { ...deeds, columns: columnsOf("id", "owner", "updated_at", "synced") };
@@ -118,13 +131,17 @@ for (const [what, names, message] of [
     assert.deepEqual(state.settings(), settings);
   });
 
+test("accepting all is refused if nothing is proposed", async (t) => {
+  await assert.rejects(accept(await createHistory(t, [{ kind: "removed" }]), "all"), { message: /No such proposal/ });
+});
+
 for (const [names, accepted] of [
-  [["all"], ["deeds.updated_at", "deeds:append-only", "liens:append-only"]],
-  [["rules"], ["liens:append-only"]],
+  [["all"], ["deeds.updated_at", "deeds:append-only", noDelete, "liens:append-only"]],
+  [["rules"], [noDelete, "liens:append-only"]],
   [["deeds.updated_at"], ["deeds.updated_at"]],
   [
     ["rules", "deeds.updated_at"],
-    ["deeds.updated_at", "deeds:append-only", "liens:append-only"],
+    ["deeds.updated_at", "deeds:append-only", noDelete, "liens:append-only"],
   ],
 ] as const)
   test(`accepting ${names.join(" and ")} takes exactly ${accepted.join(", ")}`, async (t) => {
@@ -147,12 +164,13 @@ test("accepted proposals are added to the settings, and noted for the next scan 
   const { ignore, tables, accepted } = state.settings();
   const added = ["price", "lot"].map((column) => ({ kind: "fixed", column }));
   assert.deepEqual(ignore, ["*.seen", "deeds.updated_at"]);
-  assert.deepEqual(tables, [{ name: "deeds", key: ["id"], rules: [fixedTax, ...added] }]);
+  assert.deepEqual(tables, [{ name: "deeds", key: ["id"], rules: [fixedTax, ...added, { kind: "no-delete" }] }]);
   assert.deepEqual(accepted, {
     after: 2,
     findings: [
       { reason: "ignore-accepted", table: "deeds", columns: ["updated_at"], rows: 0, detail: "Ann" },
       { reason: "rule-accepted", table: "deeds", columns: ["price", "lot"], rows: 0, detail: "fixed, accepted by Ann" },
+      { reason: "rule-accepted", table: "deeds", columns: [], rows: 0, detail: "no-delete, accepted by Ann" },
     ],
   });
 });

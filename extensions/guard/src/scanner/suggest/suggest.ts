@@ -18,6 +18,10 @@ export interface Suggestions {
   /** Whether the scans span too little time to have seen the office's ordinary work. */
   readonly isTooShort: boolean;
   readonly proposals: readonly Proposal[];
+  /** The tables that have no rule against deletion, and get none, because they have lost rows. */
+  readonly removals: readonly { readonly table: string; readonly rows: number }[];
+  /** The notices of the last scan that read every row. */
+  readonly notices: readonly ScanFinding[];
 }
 
 /** Much of an office's work is done only once a week. */
@@ -50,35 +54,50 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
       : [name];
   }
   const activityByTable = new Map<string, TableActivity>();
-  for (let number = from; number <= lastScan.number; number++)
-    for (const change of readChanges(state, readScan(state, number))) {
+  let { notices } = readScan(state, from - 1).report;
+  for (let number = from; number <= lastScan.number; number++) {
+    const scan = readScan(state, number);
+    if (scan.kind === "scan") notices = scan.report.notices;
+    for (const change of readChanges(state, scan)) {
       if (change.reasons.includes("not-checked")) continue;
       const columns =
         change.kind === "changed" ? change.columns.flatMap((column) => currentColumnNames(change.table, column)) : [];
       if (change.kind !== "changed" || columns.length > 0) countChange(activityByTable, { ...change, columns });
     }
+  }
+
   // A reading of the stream lacks the tables that only scans guard.
   const tables = [
     ...lastScan.tables,
     ...[...knownTables.values()].flatMap((knownTable) => (knownTable.fault ? [] : (knownTable.carried?.table ?? []))),
   ];
+  const rulesOf = (table: string): readonly GuardRule[] =>
+    settings.tables.find(({ name }) => name === table)?.rules ?? [];
   const proposals = tables.flatMap((table) => {
-    const rules = settings.tables.find(({ name }) => name === table.name)?.rules ?? [];
+    const rules = rulesOf(table.name);
     const hasRule = (column: KnownColumn): boolean =>
       rules.some((rule) => "column" in rule && hasNameOrAlias(column, rule.column));
-    const columnsWithoutRule = (knownTables.get(table.name)?.columns ?? []).filter(
-      (column) => !column.contentOf && !hasRule(column),
-    );
-    const isAppendOnly = rules.some(({ kind }) => kind === "append-only");
+    const columns = knownTables.get(table.name)?.columns ?? [];
     return proposeRules(
-      { ...table, name: nameOf(table.name), columns: columnsWithoutRule },
-      isAppendOnly,
+      {
+        ...table,
+        name: nameOf(table.name),
+        columns: columns.filter((column) => !column.contentOf && !hasRule(column)),
+      },
+      {
+        ruleKinds: rules.map(({ kind }) => kind),
+        hasFiles: !table.keyless && columns.some(({ contentOf }) => contentOf),
+      },
       activityByTable.get(table.name),
     );
   });
+  const removals = [...activityByTable]
+    .filter(([table]) => !rulesOf(table).some(({ kind }) => kind === "append-only" || kind === "no-delete"))
+    .flatMap(([table, { removed }]) => (removed > 0 ? { table: nameOf(table), rows: removed } : []));
+
   const since = readScan(state, from - 1).time;
   const isTooShort = Date.parse(lastScan.time) - Date.parse(since) < minObservedDays * 86_400_000;
-  return { from, to: lastScan.number, since, until: lastScan.time, isTooShort, proposals };
+  return { from, to: lastScan.number, since, until: lastScan.time, isTooShort, proposals, removals, notices };
 }
 
 /**
@@ -106,7 +125,7 @@ export function acceptProposals(
     const ignore = [...(settings.ignore ?? [])];
     for (const { kind, table, column } of resolvedProposals) {
       const tableSettings = tables.get(table) ?? { name: table, rules: [] };
-      const rule: GuardRule = column === null ? { kind: "append-only" } : { kind: "fixed", column };
+      const rule = (column === null ? { kind } : { kind, column }) as GuardRule;
       if (kind === "ignore") ignore.push(`${table}.${column}`);
       else tables.set(table, { ...tableSettings, rules: [...tableSettings.rules, rule] });
     }

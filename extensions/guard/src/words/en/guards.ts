@@ -31,7 +31,7 @@ export const words = {
     unreported: "There are no reports from this guard. Its operator must start a scan, which sends the reports again.",
     unscheduled: "The guard’s operator must run it as a service, or give its nightly job an interval.",
     unreadable:
-      "A forgery in a table that this guard cannot read would go undetected. The guard’s operator must give it access to every table.",
+      "A forgery in a table that this guard cannot read would go undetected. The guard’s operator must give it access to every table and file, and keep its exports current.",
     overdue: "This guard is not watching. The warning stays until it scans again, or a registrar retires it.",
   },
   retire: {
@@ -122,6 +122,8 @@ export const words = {
     "column-withheld": "The guard may not read a column, so that column is not guarded.",
     "column-unsupported": "The guard cannot read attachments or lists of values, so a column is not guarded.",
     "content-unreadable": "The guard may not read the file that a column names.",
+    "files-unguarded":
+      "A column seems to name files, which are not guarded. The guard’s operator must give the guard their folder.",
     "key-repeated": "A row has no key, or the same as another row.",
     "key-replaced": "A table has a different key, or none. Its rows were compared by the earlier one.",
     "table-keyless": "A table has no key, so the application cannot vouch for its rows.",

@@ -34,7 +34,7 @@ export const words: typeof en = {
       "No hay ningún informe de este vigilante. Quien lo opera debe iniciar una revisión, que los envía de nuevo.",
     unscheduled: "Quien opera este vigilante debe ejecutarlo como servicio, o dar un intervalo a su tarea nocturna.",
     unreadable:
-      "Una falsificación en una tabla que este vigilante no puede leer pasaría inadvertida. Quien lo opera debe darle acceso a todas.",
+      "Una falsificación en una tabla que este vigilante no puede leer pasaría inadvertida. Quien lo opera debe darle acceso a todas y a sus archivos, y mantener al día sus exportaciones.",
     overdue: "Este vigilante no está vigilando. El aviso sigue hasta que vuelva a revisar o un registrador lo retire.",
   },
   retire: {
@@ -128,6 +128,8 @@ export const words: typeof en = {
     "column-withheld": "El vigilante no puede leer una columna, así que no la vigila.",
     "column-unsupported": "El vigilante no puede leer adjuntos ni listas de valores, así que una columna no se vigila.",
     "content-unreadable": "El vigilante no puede leer el archivo que nombra una columna.",
+    "files-unguarded":
+      "Una columna parece nombrar archivos, que no están vigilados. Quien opera el vigilante debe indicarle su carpeta.",
     "key-repeated": "Una fila no tiene clave, o tiene la misma que otra.",
     "key-replaced": "Una tabla tiene otra clave, o ninguna. Sus filas se compararon por la anterior.",
     "table-keyless": "Una tabla no tiene clave, así que la aplicación no puede avalar sus filas.",
