@@ -70,7 +70,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
   guard: {
     status: "preview",
     name: "The guard",
-    reason: "Some deleted rows and replaced images do not raise an alarm yet.",
+    reason: "A deletion or forgery raises an alarm only if it breaks a rule that you have set.",
     help: ["guard"],
     guides: ["set-up/guard.md"],
   },

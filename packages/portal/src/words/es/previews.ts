@@ -5,7 +5,7 @@ export const words: typeof en = {
   label: "Versión preliminar:",
   reasons: {
     feeds: "Algunos expedientes cambiados o eliminados en una exportación nocturna todavía no activan una alarma.",
-    guard: "Algunas filas eliminadas e imágenes reemplazadas todavía no activan una alarma.",
+    guard: "Una eliminación o falsificación solo activa una alarma si infringe una regla que usted haya fijado.",
     wallets: "Las credenciales nunca se han probado con una billetera digital en un teléfono.",
     besu: "Besu, GoQuorum y Reth nunca se han probado con nodos en funcionamiento.",
     fabric: "Fabric nunca se ha probado con nodos en funcionamiento.",
