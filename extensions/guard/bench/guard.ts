@@ -1,12 +1,11 @@
 /**
  * Times a guard's scans of a ten-column table, run as whole commands, against a program that only reads the rows with
- * the same driver. The source is PostgreSQL if it is installed, and SQLite otherwise.
+ * the same driver. The source is PostgreSQL.
  *
  * A scan computes about fifteen hashes for each row, and starts that work only after reading the table.
  */
 import { rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { type Bench, type Figure, measureSeconds } from "../../../bench/figure.ts";
 import { type CommandCost, measureCommand } from "../../../bench/measure-command.ts";
 import { startNotary } from "../../../bench/notary-process.ts";
@@ -14,37 +13,45 @@ import { startPostgres } from "../../../packages/platform/test-kit/postgres/serv
 import { drivers } from "../src/commands/source-drivers.ts";
 import { openSnapshot } from "../src/scanner/sources/open-snapshot.ts";
 
-export interface BenchDatabase {
-  readonly kind: string;
-  readonly sourceUrl: string;
-  readonly passwordFile?: string;
+interface GuardBench extends AsyncDisposable {
+  readonly data: string;
+  readonly source: { readonly source: string; readonly passwordFile: string };
   runSql(text: string): Promise<unknown>;
   /** Finishes the database's background work after a table is loaded, so that it does not compete with the scan. */
   finishMaintenance(): Promise<unknown>;
-  stop(): Promise<void>;
+  guard(...args: string[]): Promise<CommandCost>;
+  addGuard(...args: string[]): Promise<CommandCost>;
 }
 
-export async function openBenchDatabase(folder: string): Promise<BenchDatabase> {
+export async function openGuardBench(folder: string): Promise<GuardBench | undefined> {
   const server = await startPostgres();
   if (server === undefined) {
-    const db = new DatabaseSync(join(folder, "guarded.db"));
-    db.exec("PRAGMA journal_mode = WAL");
-    return {
-      kind: "SQLite",
-      sourceUrl: `sqlite:${db.location()}`,
-      runSql: async (text) => db.exec(text),
-      finishMaintenance: async () => db.exec("PRAGMA wal_checkpoint(TRUNCATE)"),
-      stop: async () => db.close(),
-    };
+    console.error("bench: the guard is left out, since no PostgreSQL is installed");
+    return undefined;
   }
+
   const url = new URL(await server.createDatabase());
   const passwordFile = join(folder, "guard.password");
   writeFileSync(passwordFile, url.password);
   url.password = "";
-  const runSql = (text: string): Promise<unknown> => server.sql(url.href, `SET ROLE ${url.username}; ${text}`);
-  const finishMaintenance = (): Promise<unknown> =>
-    server.sql(url.href, "VACUUM ANALYZE").then(() => server.sql(url.href, "CHECKPOINT"));
-  return { kind: "PostgreSQL", sourceUrl: url.href, passwordFile, runSql, finishMaintenance, stop: server.stop };
+
+  const data = join(folder, "guard");
+  const notary = await startNotary(data, ["--no-ledger"]);
+  const guard: GuardBench["guard"] = (...args) =>
+    measureCommand(["guard", ...args, "--server", notary.url, "--data", data]);
+  return {
+    data,
+    source: { source: url.href, passwordFile },
+    runSql: (text) => server.sql(url.href, `SET ROLE ${url.username}; ${text}`),
+    finishMaintenance: () => server.sql(url.href, "VACUUM ANALYZE").then(() => server.sql(url.href, "CHECKPOINT")),
+    guard,
+    addGuard: (...args) => guard("add", ...args, "--source", url.href, "--password-file", passwordFile),
+    async [Symbol.asyncDispose]() {
+      await notary.stop();
+      await server.stop();
+      rmSync(data, { recursive: true, force: true });
+    },
+  };
 }
 
 function createTableSql(name: string, rows: number): string {
@@ -56,14 +63,9 @@ function createTableSql(name: string, rows: number): string {
       i / 7.0, i % 500, 'Subject to the easement that is recorded under the number ' || i FROM n`;
 }
 
-async function readAllRows(
-  { sourceUrl, passwordFile }: BenchDatabase,
-  name: string,
-  scratchFolder: string,
-): Promise<void> {
-  const settings = { source: sourceUrl, passwordFile, tables: [] };
+async function readAllRows(source: GuardBench["source"], name: string, scratchFolder: string): Promise<void> {
   const snapshot = await openSnapshot(
-    settings,
+    { ...source, tables: [] },
     (tables) => tables.filter((candidate) => candidate.name === name),
     drivers,
     scratchFolder,
@@ -77,77 +79,70 @@ async function readAllRows(
  * (without it, which needs 15 GB of disk).
  */
 export const benchGuard: Bench = async ({ folder, quick }) => {
-  const data = join(folder, "guard");
-  const notary = await startNotary(data, ["--no-ledger"]);
-  const database = await openBenchDatabase(folder);
-  const guard = (...args: string[]): ReturnType<typeof measureCommand> =>
-    measureCommand(["guard", ...args, "--server", notary.url, "--data", data]);
-  const passwordArgs = database.passwordFile === undefined ? [] : ["--password-file", database.passwordFile];
+  await using bench = await openGuardBench(folder);
+  if (bench === undefined) return [];
+
+  const { data, source, runSql, finishMaintenance, guard, addGuard } = bench;
   async function measureFirstScan(name: string, rows: number): Promise<CommandCost & { readSeconds: number }> {
-    await database.runSql(createTableSql(name, rows));
-    await database.finishMaintenance();
-    const readSeconds = await measureSeconds(() => readAllRows(database, name, folder));
-    await guard("add", name, "--source", database.sourceUrl, ...passwordArgs, "--table", name);
+    await runSql(createTableSql(name, rows));
+    await finishMaintenance();
+    const readSeconds = await measureSeconds(() => readAllRows(source, name, folder));
+    await addGuard(name, "--table", name);
     return { ...(await guard("scan", name)), readSeconds };
   }
-  try {
-    const rows = 1_000_000;
-    const millionRowScan = await measureFirstScan("deeds", rows);
-    await database.runSql("UPDATE deeds SET owner = 'A buyer' WHERE id % 1000 = 0");
-    const secondScan = await guard("scan", "deeds");
-    const proof = join(folder, "row.json");
-    await guard("prove", "deeds", "deeds", "4711", "--out", proof);
-    await measureCommand(["verify", proof, "--offline", "--data", data]);
-    const comparisonScan = await measureFirstScan("others", quick ? rows / 10 : rows * 10);
-    const [small, large] = quick ? [comparisonScan, millionRowScan] : [millionRowScan, comparisonScan];
-    const limit = { name: "only reading them", value: rows / millionRowScan.readSeconds };
-    const tenfoldName = `guard: first scan of ${quick ? "a million" : "ten million"} rows`;
-    const atMost = (value: number): NonNullable<Figure["target"]> => ({ of: "value", atMost: value });
-    return [
-      {
-        name: `guard: first scan of a million rows of ten columns, ${database.kind}`,
-        value: rows / millionRowScan.time,
-        unit: "rows/s",
-        limit,
-        target: { of: "value", atLeast: 30_000 },
-      },
-      {
-        name: "guard: the same, by the command's processor time",
-        value: rows / millionRowScan.processor,
-        unit: "rows/s",
-      },
-      { name: "guard: its memory", value: millionRowScan.peakMegabytes, unit: "MB", target: atMost(300) },
-      {
-        name: "guard: next scan, a thousand rows changed",
-        value: rows / secondScan.time,
-        unit: "rows/s",
-        limit,
-      },
-      { name: "guard: its memory, next scan", value: secondScan.peakMegabytes, unit: "MB", target: atMost(300) },
-      {
-        name: `${tenfoldName}, time`,
-        value: large.time,
-        unit: "s",
-        limit: { name: "a tenth of them", value: small.time },
-        target: { of: "ratio", atMost: 12 },
-      },
-      {
-        name: `${tenfoldName}, memory`,
-        value: large.peakMegabytes,
-        unit: "MB",
-        limit: { name: "a tenth of them", value: small.peakMegabytes },
-        target: { of: "ratio", atMost: 1.2 },
-      },
-      {
-        name: "guard: the proof of a row, all columns",
-        value: statSync(proof).size / 1000,
-        unit: "kB",
-        target: atMost(20),
-      },
-    ];
-  } finally {
-    await notary.stop();
-    await database.stop();
-    rmSync(data, { recursive: true, force: true });
-  }
+
+  const rows = 1_000_000;
+  const millionRowScan = await measureFirstScan("deeds", rows);
+  await runSql("UPDATE deeds SET owner = 'A buyer' WHERE id % 1000 = 0");
+  const secondScan = await guard("scan", "deeds");
+  const proof = join(folder, "row.json");
+  await guard("prove", "deeds", "deeds", "4711", "--out", proof);
+  await measureCommand(["verify", proof, "--offline", "--data", data]);
+  const comparisonScan = await measureFirstScan("others", quick ? rows / 10 : rows * 10);
+  const [small, large] = quick ? [comparisonScan, millionRowScan] : [millionRowScan, comparisonScan];
+  const limit = { name: "only reading them", value: rows / millionRowScan.readSeconds };
+  const tenfoldName = `guard: first scan of ${quick ? "a million" : "ten million"} rows`;
+  const atMost = (value: number): NonNullable<Figure["target"]> => ({ of: "value", atMost: value });
+  return [
+    {
+      name: "guard: first scan of a million rows of ten columns, PostgreSQL",
+      value: rows / millionRowScan.time,
+      unit: "rows/s",
+      limit,
+      target: { of: "value", atLeast: 30_000 },
+    },
+    {
+      name: "guard: the same, by the command's processor time",
+      value: rows / millionRowScan.processor,
+      unit: "rows/s",
+    },
+    { name: "guard: its memory", value: millionRowScan.peakMegabytes, unit: "MB", target: atMost(300) },
+    {
+      name: "guard: next scan, a thousand rows changed",
+      value: rows / secondScan.time,
+      unit: "rows/s",
+      limit,
+    },
+    { name: "guard: its memory, next scan", value: secondScan.peakMegabytes, unit: "MB", target: atMost(300) },
+    {
+      name: `${tenfoldName}, time`,
+      value: large.time,
+      unit: "s",
+      limit: { name: "a tenth of them", value: small.time },
+      target: { of: "ratio", atMost: 12 },
+    },
+    {
+      name: `${tenfoldName}, memory`,
+      value: large.peakMegabytes,
+      unit: "MB",
+      limit: { name: "a tenth of them", value: small.peakMegabytes },
+      target: { of: "ratio", atMost: 1.2 },
+    },
+    {
+      name: "guard: the proof of a row, all columns",
+      value: statSync(proof).size / 1000,
+      unit: "kB",
+      target: atMost(20),
+    },
+  ];
 };

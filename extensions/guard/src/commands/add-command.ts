@@ -1,9 +1,6 @@
 /** `attestry guard add`, and `release`. */
 
 import {
-  addExamplesHelp,
-  addNotesHelp,
-  addOptions,
   type CommandContext,
   dataFolder,
   type ExitCode,
@@ -20,22 +17,13 @@ import { describeReason } from "@attestry/core/row";
 import type { Command } from "commander";
 import { ruleForms } from "../scanner/guard-settings.ts";
 import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
+import { sourceForms } from "../scanner/sources/open-snapshot.ts";
 import { formatOption, warnOfVault } from "./format-scan.ts";
-import {
-  addGuardOptions,
-  addScanOptions,
-  createVaultGetter,
-  type GuardOptions,
-  loadIssuer,
-  type ScanOptions,
-  withGuard,
-} from "./guard-options.ts";
+import { addGuardCommand, createVaultGetter, type GuardOptions, loadIssuer, setGuardAction } from "./guard-options.ts";
 import { drivers } from "./source-drivers.ts";
 
 const flags = {
-  "--source <address>": required(
-    "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE",
-  ),
+  "--source <address>": required(sourceForms),
   "--all": "every table, also those without a key and those that are created later",
   "--table <name>": repeated("a table or view, or SCHEMA.TABLE; may be repeated"),
   "--ignore <pattern>": repeated("TABLE.COLUMN is not guarded; * stands for any text; may be repeated"),
@@ -55,7 +43,7 @@ const flags = {
   "--restart": "start over, if the guard's state is lost or damaged; its next scan raises an alarm",
 };
 
-type Options = OptionsOf<typeof flags> & ScanOptions;
+type Options = OptionsOf<typeof flags> & GuardOptions;
 
 const addNotes: readonly string[] = [
   "The name is reserved for the guard's signer, until that signer's key is revoked.",
@@ -69,32 +57,35 @@ const addNotes: readonly string[] = [
   "For a new voucher token, run the command with --replace twice: without --vouch, then with it.",
 ];
 
-export function configureAdd(guard: Command): void {
-  const addCommand = guard
-    .command("add")
-    .summary("name a database and its tables")
-    .description("Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.")
-    .argument("<name>", "the guard's name; it is public in the log");
-  addOptions(addCommand, flags);
-  addScanOptions(addCommand, "print one JSON object with guard, tables and token");
-  addExamplesHelp(addCommand, {
-    'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"': "a whole database",
-    "attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only": "a SQLite file",
-    "attestry guard add land --source postgres://reader@db/land --table parcels --stream guard": "with the stream",
-    "attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account": "a nightly export",
+export function configureAdd(parent: Command): void {
+  const addCommand = addGuardCommand(parent, "add", {
+    summary: "name a database and its tables",
+    description: "Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.",
+    args: { "<name>": "the guard's name; it is public in the log" },
+    flags,
+    role: "signer",
+    json: "one JSON object with guard, tables and token",
+    examples: {
+      'attestry guard add county --source postgres://reader@db/county --all --ignore "*.updated_at"':
+        "a whole database",
+      "attestry guard add county --source sqlite:county.db --table deeds --rule deeds:append-only": "a SQLite file",
+      "attestry guard add land --source postgres://reader@db/land --table parcels --stream guard": "with the stream",
+      "attestry guard add taxes --source csv:taxes.csv --table taxes --row-key taxes:account": "a nightly export",
+    },
+    notes: addNotes,
   });
-  addNotesHelp(addCommand, addNotes);
+
   setAction<Options>(addCommand, (context, options, name) => runAdd(context, options, String(name)));
 
-  const releaseCommand = guard
-    .command("release")
-    .summary("drop a guard's replication slot")
-    .description("Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.")
-    .argument("<name>", "the guard's name");
-  addGuardOptions(releaseCommand, "print one JSON object with guard and released");
-  addExamplesHelp(releaseCommand, { "attestry guard release land": "when the guard is no longer needed" });
-  setAction<GuardOptions>(releaseCommand, async ({ output }, options, name) => {
-    const isReleased = await withGuard(options, name, releaseGuard);
+  const releaseCommand = addGuardCommand(parent, "release", {
+    summary: "drop a guard's replication slot",
+    description: "Drops the guard's slot in PostgreSQL. Rows can still be proved; another scan registers a gap.",
+    json: "one JSON object with guard and released",
+    examples: { "attestry guard release land": "when the guard is no longer needed" },
+  });
+
+  setGuardAction(releaseCommand, async ({ guard, name, output }) => {
+    const isReleased = await releaseGuard(guard);
     output.printJson({ guard: name, released: isReleased });
     output.line(isReleased ? `The guard ${name} has no slot any more.` : `The guard ${name} follows no stream.`);
     return 0;
@@ -102,23 +93,16 @@ export function configureAdd(guard: Command): void {
 }
 
 async function runAdd({ output }: CommandContext, options: Options, name: string): Promise<ExitCode> {
-  const { source, passwordFile, encoding, vouch, vault, replace, restart } = options;
-  const keepsValues = vault === undefined ? options.keep : true;
+  const { vault, replace, restart } = options;
   if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
   if (vault !== undefined) await checkRecordClass(options, vault);
   const { tables, dropped, links, token } = await addGuard(
     {
+      ...options,
       name,
-      source,
-      passwordFile,
-      encoding,
-      vouch,
-      keep: keepsValues,
-      vault,
+      keep: vault === undefined ? options.keep : true,
       data: dataFolder(options.data),
       tables: options.table ?? [],
-      all: options.all,
-      ignore: options.ignore,
       files: options.file,
       keys: options.rowKey,
       rules: options.rule,

@@ -1,22 +1,10 @@
 /** `attestry guard erase`: erases a row's earlier values, as a court order requires. */
 
-import {
-  addExamplesHelp,
-  addNotesHelp,
-  addOptions,
-  checkText,
-  type ExitCode,
-  formatCount,
-  type OptionsOf,
-  parseWholeNumber,
-  required,
-  sanitize,
-  setAction,
-} from "@attestry/cli/internal/commands";
+import { checkText, formatCount, type OptionsOf, required, sanitize } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { eraseRow } from "../scanner/index.ts";
-import { addGuardOptions, addTokenOption, createVaultGetter, type GuardOptions, withGuard } from "./guard-options.ts";
+import { addGuardCommand, createVaultGetter, nameArgument, parseScanNumber, setGuardAction } from "./guard-options.ts";
 
 const flags = {
   "--scan <number>": "only the values that this scan saw (default: all that are no longer current)",
@@ -24,8 +12,6 @@ const flags = {
   "--purpose <text>": required("why; it is in the chain of custody"),
   "--yes": "do it; without this it only says what would be erased",
 };
-
-type Options = OptionsOf<typeof flags> & GuardOptions;
 
 const notes: readonly string[] = [
   "To erase current values, first change them in the database, and scan.",
@@ -36,38 +22,34 @@ const notes: readonly string[] = [
   "If an erased row comes back, a fixed rule raises an alarm.",
 ];
 
-export function configureErase(guard: Command): void {
-  const eraseCommand = guard
-    .command("erase")
-    .summary("erase a row's earlier values, by order")
-    .description(
+export function configureErase(parent: Command): void {
+  const eraseCommand = addGuardCommand(parent, "erase", {
+    summary: "erase a row's earlier values, by order",
+    description:
       "Erases what a row held before it was changed or removed, in the stored files and in the guard's state.",
-    )
-    .argument("<name>", "the guard's name")
-    .argument("<table>", "the table")
-    .argument("<key>", "the row's key, as for attestry guard prove");
-  addOptions(eraseCommand, flags);
-  addGuardOptions(addTokenOption(eraseCommand, "custodian"), "print one JSON object with versions and objects");
-  addExamplesHelp(eraseCommand, {
-    "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "permanently",
+    args: { ...nameArgument, "<table>": "the table", "<key>": "the row's key, as for attestry guard prove" },
+    flags,
+    role: "custodian",
+    json: "one JSON object with versions and objects",
+    examples: {
+      "attestry guard erase county deeds 42 --order 'court order 12' --purpose sealed --yes": "permanently",
+    },
+    notes,
   });
-  addNotesHelp(eraseCommand, notes);
-  setAction<Options>(eraseCommand, ({ output }, options, name, table, key) =>
-    withGuard<ExitCode>(options, name, async (openedGuard) => {
-      const { order, purpose, yes: isConfirmed = false } = options;
-      checkText("--order", order);
-      checkText("--purpose", purpose);
-      const scan = options.scan === undefined ? undefined : parseWholeNumber(options.scan, "--scan", 1, 2 ** 48);
-      const request = { table: String(table), key: String(key), scan, order, purpose, isConfirmed };
-      const result = await eraseRow(openedGuard, createVaultGetter(options, "custodian"), request);
-      const scans = result.versions.map(({ from, to }) => (from === to ? from : `${from} to ${to}`)).join(", ");
-      const summary = `${formatCount(result.versions.length, "version")} of row ${key} (scans ${scans}), with ${formatCount(result.objects.length, "object")} in the stored files`;
-      if (!isConfirmed)
-        throw new AttestryError("USAGE", `This would permanently erase ${summary}. Add --yes to do it.`);
-      output.printJson(result);
-      output.line(sanitize(`Erased: ${summary}.`));
-      output.note("Back up the guard's folder and the server now: an earlier backup of either still has the values.");
-      return 0;
-    }),
-  );
+
+  setGuardAction<OptionsOf<typeof flags>>(eraseCommand, async ({ guard, options, output }, table, key) => {
+    const { order, purpose, yes: isConfirmed = false } = options;
+    checkText("--order", order);
+    checkText("--purpose", purpose);
+    const scan = parseScanNumber(options.scan, "--scan");
+    const request = { table, key, scan, order, purpose, isConfirmed };
+    const result = await eraseRow(guard, createVaultGetter(options, "custodian"), request);
+    const scans = result.versions.map(({ from, to }) => (from === to ? from : `${from} to ${to}`)).join(", ");
+    const summary = `${formatCount(result.versions.length, "version")} of row ${key} (scans ${scans}), with ${formatCount(result.objects.length, "object")} in the stored files`;
+    if (!isConfirmed) throw new AttestryError("USAGE", `This would permanently erase ${summary}. Add --yes to do it.`);
+    output.printJson(result);
+    output.line(sanitize(`Erased: ${summary}.`));
+    output.note("Back up the guard's folder and the server now: an earlier backup of either still has the values.");
+    return 0;
+  });
 }

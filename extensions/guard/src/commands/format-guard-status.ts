@@ -16,27 +16,14 @@ function formatAlarmLine({ id, time, scan, entry, findings, acknowledged }: Guar
 }
 
 export function formatGuardLines(guard: GuardState): string[] {
-  const {
-    name,
-    issuer,
-    scans,
-    every: intervalSeconds,
-    isOverdue,
-    unreported: unreportedCount,
-    openAlarms,
-    alarms,
-    notices,
-    problems = [],
-    unreadableTables = 0,
-    retired,
-  } = guard;
+  const { name, issuer, scans, every, isOverdue, unreported, openAlarms, alarms, notices, retired } = guard;
+  const { problems = [], unreadableTables = 0 } = guard;
   const lastScan = scans.at(-1);
   const scanText =
     lastScan === undefined
       ? "no report"
       : `scan ${lastScan.number} of ${lastScan.time}, ${formatCount(lastScan.rows, "row")}`;
-  const intervalText =
-    intervalSeconds === undefined ? "no interval, so silence raises no alarm" : `scans every ${intervalSeconds} s`;
+  const intervalText = every === undefined ? "no interval, so silence raises no alarm" : `scans every ${every} s`;
   return [
     `${name} (${issuer}): ${scanText}; ${intervalText}; ${openAlarms === 0 ? "no open alarm" : formatCount(openAlarms, "open alarm")}.`,
     ...(lastScan?.age !== undefined && lastScan.age >= 60
@@ -45,7 +32,7 @@ export function formatGuardLines(guard: GuardState): string[] {
     ...(retired ? [`  Retired by ${retired.who} at ${retired.time}: ${retired.reason}`] : []),
     ...(unreadableTables > 0 ? [`  ! Its last scan could not read ${formatCount(unreadableTables, "table")}.`] : []),
     ...(isOverdue ? ["  ! Its next scan is overdue. Start it again, or retire it with attestry guard retire."] : []),
-    ...(unreportedCount > 0 ? [`  ! The server lacks the reports of ${formatCount(unreportedCount, "scan")}.`] : []),
+    ...(unreported > 0 ? [`  ! The server lacks the reports of ${formatCount(unreported, "scan")}.`] : []),
     ...notices.map((notice) => `  ! ${describeFinding(notice)}`),
     ...alarms.slice(0, maxAlarmLines).map(formatAlarmLine),
     ...(alarms.length > maxAlarmLines ? ["  … and more: attestry guard status --json"] : []),

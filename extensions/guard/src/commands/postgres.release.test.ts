@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { execFile, spawn } from "node:child_process";
 import { once } from "node:events";
-import { readFileSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { promisify } from "node:util";
@@ -335,3 +335,27 @@ test(
     );
   },
 );
+
+test("the stream reports deleted rows and other images under the proposed rules", needs, async (t) => {
+  const { guard, source, sql } = await agency(t, "deleted", deeds, "CREATE PUBLICATION guard FOR TABLE deeds");
+  mkdirSync(join(home, "images"));
+  for (const id of [1, 2, 3]) writeFileSync(join(home, "images", `${id}.tif`), `deed ${id}`);
+  await guard.begin(...source, "--all", "--stream", "guard", "--file", "deeds:scan=images");
+  await sql("UPDATE deeds SET scan = '1.tif' WHERE id = 1");
+  await guard.scan();
+  assert.equal((await guard.call("suggest", "--accept", "all")).code, 0);
+
+  await sql("UPDATE deeds SET scan = '2.tif' WHERE id = 2");
+  assert.deepEqual((await guard.scan()).said, []);
+
+  // Each is undone before the scan.
+  await sql("UPDATE deeds SET scan = '3.tif' WHERE id = 1", "UPDATE deeds SET scan = '1.tif' WHERE id = 1");
+  await sql("DELETE FROM deeds WHERE id = 9", "INSERT INTO deeds VALUES (9, 'owner 9', 9, '2020-01-01Z', NULL)");
+  writeFileSync(join(home, "images", "2.tif"), "forged");
+  assert.deepEqual((await guard.scan()).said, [
+    "append-only deeds 9 removed",
+    "fixed deeds 1 scan",
+    "fixed deeds 2 scan (content)",
+  ]);
+  await guard.call("release");
+});

@@ -1,14 +1,14 @@
 /** `attestry guard prove`, `changes` and `list`: the commands that read a guard's stored state. */
 
 import {
-  addExamplesHelp,
-  addNotesHelp,
   checkServedProof,
   checkText,
   dataFolder,
-  type ExitCode,
+  type OptionsOf,
   quotePath,
   reachPinnedLog,
+  repeated,
+  required,
   sanitize,
   setAction,
   writeFileAtomic,
@@ -29,142 +29,131 @@ import {
 } from "../scanner/index.ts";
 import { formatAlarm, formatChange, formatGroup, formatReplaceCommand, formatScanSummary } from "./format-scan.ts";
 import {
-  addGuardOptions,
-  addTokenOption,
+  addGuardCommand,
   connectNotary,
   createVaultGetter,
   type GuardOptions,
+  nameArgument,
   parseScanNumber,
+  setGuardAction,
   withGuard,
 } from "./guard-options.ts";
 
-const proveNotes: readonly string[] = [
-  "For a row without a key, give the name that the scan printed.",
-  "A renamed table keeps its original name, in proofs as in vouchers and --ignore.",
-];
+const proveFlags = {
+  "--columns <names>": repeated("the columns to show beside the key, with commas (default: all)"),
+  "--scan <number>": "as of this scan (default: the newest)",
+  "--purpose <text>": {
+    help: "for values in the stored files: why they are read, for the custody record",
+    defaultValue: "proof of a row",
+  },
+  "--out <file>": required("the JSON file to write"),
+};
 
-export function configureProve(guard: Command): void {
-  const proveCommand = guard
-    .command("prove")
-    .summary("write the proof of a row")
-    .description("Writes chosen columns of one row, with the proof that a scan saw them. attestry verify checks it.")
-    .argument("<name>", "the guard's name")
-    .argument("<table>", "the table")
-    .argument("<key>", "the row's key; for several columns, their values with commas, or as a JSON array")
-    .option(
-      "--columns <names>",
-      "the columns to show beside the key, with commas (default: all)",
-      (names: string, previous: readonly string[] = []) => [...previous, names],
-    )
-    .option("--scan <number>", "as of this scan (default: the newest)")
-    .option(
-      "--purpose <text>",
-      "for values in the stored files: why they are read, for the custody record",
-      "proof of a row",
-    )
-    .requiredOption("--out <file>", "the JSON file to write");
-  addGuardOptions(
-    addTokenOption(proveCommand, "reader", "for values in the stored files: "),
-    "print one JSON object with the row and the file",
-  );
-  addExamplesHelp(proveCommand, {
-    "attestry guard prove county deeds 42 --columns owner --out row.json": "the owner, without the price",
+export function configureProve(parent: Command): void {
+  const proveCommand = addGuardCommand(parent, "prove", {
+    summary: "write the proof of a row",
+    description: "Writes chosen columns of one row, with the proof that a scan saw them. attestry verify checks it.",
+    args: {
+      ...nameArgument,
+      "<table>": "the table",
+      "<key>": "the row's key; for several columns, their values with commas, or as a JSON array",
+    },
+    flags: proveFlags,
+    role: "reader",
+    tokenUse: "for values in the stored files: ",
+    json: "one JSON object with the row and the file",
+    examples: {
+      "attestry guard prove county deeds 42 --columns owner --out row.json": "the owner, without the price",
+    },
+    notes: [
+      "For a row without a key, give the name that the scan printed.",
+      "A renamed table keeps its original name, in proofs as in vouchers and --ignore.",
+    ],
   });
-  addNotesHelp(proveCommand, proveNotes);
-  type Options = GuardOptions & {
-    readonly columns?: readonly string[];
-    readonly scan?: string;
-    readonly out: string;
-    readonly purpose: string;
-  };
-  setAction<Options>(proveCommand, ({ output }, options, name, table, key) =>
-    withGuard<ExitCode>(options, name, async (openedGuard) => {
-      const { columns, out, purpose } = options;
-      checkText("--purpose", purpose);
-      const request = {
-        table: String(table),
-        key: String(key),
-        columns,
-        scan: parseScanNumber(options.scan, "--scan"),
-      };
-      const log = await reachPinnedLog(options);
-      const { row, text } = await proveRow(openedGuard, log.notary, {
-        ...request,
-        purpose,
-        vault: createVaultGetter(options, "reader"),
-      });
-      const { proof, digest } = readRowProof(text);
-      await checkServedProof(proof, { digest }, log, `scan ${row.scan}`);
-      writeFileAtomic(out, Buffer.from(text));
-      output.printJson({ file: out, ...row });
-      const columnNames = Object.keys(row.values).join(", ");
-      output.line(
-        sanitize(`${out} shows ${columnNames} as of scan ${row.scan}. Check it: attestry verify ${quotePath(out)}`),
-      );
-      return 0;
-    }),
-  );
+
+  setGuardAction<OptionsOf<typeof proveFlags>>(proveCommand, async ({ guard, options, output }, table, key) => {
+    const { columns, out, purpose } = options;
+    checkText("--purpose", purpose);
+    const request = {
+      table,
+      key,
+      columns,
+      scan: parseScanNumber(options.scan, "--scan"),
+    };
+    const log = await reachPinnedLog(options);
+    const { row, text } = await proveRow(guard, log.notary, {
+      ...request,
+      purpose,
+      vault: createVaultGetter(options, "reader"),
+    });
+    const { proof, digest } = readRowProof(text);
+    await checkServedProof(proof, { digest }, log, `scan ${row.scan}`);
+    writeFileAtomic(out, Buffer.from(text));
+    output.printJson({ file: out, ...row });
+    const columnNames = Object.keys(row.values).join(", ");
+    output.line(
+      sanitize(`${out} shows ${columnNames} as of scan ${row.scan}. Check it: attestry verify ${quotePath(out)}`),
+    );
+    return 0;
+  });
 }
 
-export function configureLists(guard: Command): void {
-  const changesCommand = guard
-    .command("changes")
-    .summary("list the rows that scans found changed")
-    .description("Lists each row that was added, changed or removed. The list is checked against the log.")
-    .argument("<name>", "the guard's name")
-    .option("--from <number>", "the first scan (default: the last one)")
-    .option("--to <number>", "the last scan (default: the newest)")
-    .option("--alarms", "only alarms")
-    .option("--groups", "group similar changes in one line, and list unusual ones first");
-  addGuardOptions(changesCommand, "print one JSON object for each change, group or alarm, each on its own line");
-  addExamplesHelp(changesCommand, {
-    "attestry guard changes county --groups": "what stands out in the last scan",
-    "attestry guard changes county --from 1 --alarms": "every alarm so far",
+const changesFlags = {
+  "--from <number>": "the first scan (default: the last one)",
+  "--to <number>": "the last scan (default: the newest)",
+  "--alarms": "only alarms",
+  "--groups": "group similar changes in one line, and list unusual ones first",
+};
+
+export function configureLists(parent: Command): void {
+  const changesCommand = addGuardCommand(parent, "changes", {
+    summary: "list the rows that scans found changed",
+    description: "Lists each row that was added, changed or removed. The list is checked against the log.",
+    flags: changesFlags,
+    json: "one JSON object for each change, group or alarm, each on its own line",
+    examples: {
+      "attestry guard changes county --groups": "what stands out in the last scan",
+      "attestry guard changes county --from 1 --alarms": "every alarm so far",
+    },
   });
-  type Options = GuardOptions & {
-    readonly from?: string;
-    readonly to?: string;
-    readonly alarms?: boolean;
-    readonly groups?: boolean;
-  };
-  setAction<Options>(changesCommand, ({ output }, options, name) =>
-    withGuard<ExitCode>(options, name, async ({ state }) => {
-      const notary = await connectNotary(options);
-      const lastScanNumber = (await readLoggedScan(state, notary, parseScanNumber(options.to, "--to"))).number;
-      for (let number = parseScanNumber(options.from, "--from") ?? lastScanNumber; number <= lastScanNumber; number++) {
-        const scan = await readLoggedScan(state, notary, number);
-        const result = summarizeScans(state, number, number);
-        output.line(formatScanSummary(result));
-        for (const alarm of result.alarms.filter(({ key }) => key === null)) {
-          output.printJson(alarm);
-          output.line(formatAlarm(alarm));
-        }
-        const isWanted = ({ reasons }: Pick<Change, "reasons">): boolean => !options.alarms || reasons.length > 0;
-        const grouper = createChangeGrouper<Change>();
-        for (const change of readNamedChanges(state, scan)) {
-          if (options.groups) grouper.add(change);
-          else if (isWanted(change)) {
-            output.printJson(change);
-            output.line(formatChange(change));
-          }
-        }
-        for (const group of grouper.getRankedGroups().filter(isWanted)) {
-          output.printJson(group);
-          for (const line of formatGroup(group)) output.line(line);
+
+  setGuardAction<OptionsOf<typeof changesFlags>>(changesCommand, async ({ guard: { state }, options, output }) => {
+    const notary = await connectNotary(options);
+    const lastScanNumber = (await readLoggedScan(state, notary, parseScanNumber(options.to, "--to"))).number;
+    for (let number = parseScanNumber(options.from, "--from") ?? lastScanNumber; number <= lastScanNumber; number++) {
+      const scan = await readLoggedScan(state, notary, number);
+      const result = summarizeScans(state, number, number);
+      output.line(formatScanSummary(result));
+      for (const alarm of result.alarms.filter(({ key }) => key === null)) {
+        output.printJson(alarm);
+        output.line(formatAlarm(alarm));
+      }
+      const isWanted = ({ reasons }: Pick<Change, "reasons">): boolean => !options.alarms || reasons.length > 0;
+      const grouper = createChangeGrouper<Change>();
+      for (const change of readNamedChanges(state, scan)) {
+        if (options.groups) grouper.add(change);
+        else if (isWanted(change)) {
+          output.printJson(change);
+          output.line(formatChange(change));
         }
       }
-      return 0;
-    }),
-  );
+      for (const group of grouper.getRankedGroups().filter(isWanted)) {
+        output.printJson(group);
+        for (const line of formatGroup(group)) output.line(line);
+      }
+    }
+    return 0;
+  });
 
-  const listCommand = guard
-    .command("list")
-    .summary("show this machine's guards")
-    .description(
+  const listCommand = addGuardCommand(parent, "list", {
+    summary: "show this machine's guards",
+    description:
       "Shows each guard of the data folder, with its source and its last scan. It does not contact the server.",
-    );
-  addGuardOptions(listCommand, "print one JSON object for each guard");
-  addExamplesHelp(listCommand, { "attestry guard list": "all of them" });
+    args: {},
+    json: "one JSON object for each guard",
+    examples: { "attestry guard list": "all of them" },
+  });
+
   setAction<GuardOptions>(listCommand, async ({ output }, options) => {
     const names = listGuards(dataFolder(options.data));
     if (names.length === 0) output.note("There is no guard here. Add one: attestry guard add");

@@ -1,12 +1,9 @@
 /** `attestry guard scan`, and `run`. */
 
 import {
-  addExamplesHelp,
   addExitCodesHelp,
   addNotesHelp,
-  addOptions,
   asAttestryError,
-  type CommandContext,
   type ExitCode,
   isLoopback,
   type OptionsOf,
@@ -14,7 +11,6 @@ import {
   parseWholeNumber,
   printError,
   readPem,
-  setAction,
 } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
@@ -28,7 +24,7 @@ import {
   scanGuard,
 } from "../scanner/index.ts";
 import { printFileOffer, printScanResult, warnOfVault } from "./format-scan.ts";
-import { addScanOptions, loadIssuer, type ScanOptions, withGuard } from "./guard-options.ts";
+import { addGuardCommand, type GuardAction, loadIssuer, setGuardAction } from "./guard-options.ts";
 
 const runFlags = {
   "--every <seconds>": { help: "time from one scan to the next", defaultValue: "3600" },
@@ -42,7 +38,7 @@ const runFlags = {
   "--tls-key <file>": "its private key (PEM)",
 };
 
-type RunOptions = OptionsOf<typeof runFlags> & ScanOptions;
+type RunOptions = OptionsOf<typeof runFlags>;
 
 const scanNotes: readonly string[] = [
   "It needs temporary room for the tables' text.",
@@ -53,17 +49,21 @@ const scanNotes: readonly string[] = [
     "alarmCount counts all alarms, and notChecked the rows among them that could not be compared. An item has table, key (null for a whole table), columns and reasons.",
 ];
 
-export function configureScan(guard: Command): void {
-  const scanCommand = guard
-    .command("scan")
-    .summary("read the tables, name what changed, and register their state")
-    .description("Reads the tables in one snapshot, names what changed since the last scan, and registers their state.")
-    .argument("<name>", "the guard's name")
-    .option("--every <seconds>", "for a job: the time until its next run, so that the server notices if none comes");
-  addScanOptions(scanCommand, "print one JSON object with rows, added, changed, removed, alarms, …");
-  addExamplesHelp(scanCommand, {
-    "attestry guard scan county": "once, by hand",
-    "attestry guard scan county --every 86400": "from a nightly job, so that a missed night raises an alarm",
+const scanFlags = {
+  "--every <seconds>": "for a job: the time until its next run, so that the server notices if none comes",
+};
+
+export function configureScan(parent: Command): void {
+  const scanCommand = addGuardCommand(parent, "scan", {
+    summary: "read the tables, name what changed, and register their state",
+    description: "Reads the tables in one snapshot, names what changed since the last scan, and registers their state.",
+    flags: scanFlags,
+    role: "signer",
+    json: "one JSON object with rows, added, changed, removed, alarms, …",
+    examples: {
+      "attestry guard scan county": "once, by hand",
+      "attestry guard scan county --every 86400": "from a nightly job, so that a missed night raises an alarm",
+    },
   });
   addExitCodesHelp(
     scanCommand,
@@ -71,26 +71,23 @@ export function configureScan(guard: Command): void {
       "3 the scan or its delivery failed",
   );
   addNotesHelp(scanCommand, scanNotes);
-  setAction<ScanOptions & { readonly every?: string }>(scanCommand, ({ output }, options, name) =>
-    withGuard(options, name, async (openedGuard) => {
-      const intervalSeconds =
-        options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 400 * 86_400);
-      return scanOnce(openedGuard, await loadIssuer(options, output), output, { intervalSeconds });
-    }),
-  );
 
-  const runCommand = guard
-    .command("run")
-    .summary("scan at intervals, follow the stream, and take vouchers")
-    .description("Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.")
-    .argument("<name>", "the guard's name");
-  addOptions(runCommand, runFlags);
-  addScanOptions(runCommand, "print one JSON object for the start, and for each scan or failure");
-  addExamplesHelp(runCommand, { "attestry guard run land --every 900": "scans four times an hour" });
-  addNotesHelp(runCommand, ["While the server cannot store files, earlier versions of rows stay on this machine."]);
-  setAction<RunOptions>(runCommand, (context, options, name) =>
-    withGuard(options, name, (openedGuard) => runGuardService(context, options, openedGuard)),
-  );
+  setGuardAction<OptionsOf<typeof scanFlags>>(scanCommand, async ({ guard, options, output }) => {
+    const intervalSeconds =
+      options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 400 * 86_400);
+    return scanOnce(guard, await loadIssuer(options, output), output, { intervalSeconds });
+  });
+
+  const runCommand = addGuardCommand(parent, "run", {
+    summary: "scan at intervals, follow the stream, and take vouchers",
+    description: "Runs the guard as a service, until Ctrl-C. After a failure it says why, and tries again.",
+    flags: runFlags,
+    role: "signer",
+    json: "one JSON object for the start, and for each scan or failure",
+    examples: { "attestry guard run land --every 900": "scans four times an hour" },
+  });
+
+  setGuardAction<RunOptions>(runCommand, runGuardService);
 }
 
 interface ScanRequest {
@@ -107,8 +104,6 @@ export async function scanOnce(
   output: Output,
   { intervalSeconds, accept, ownReasons = [] }: ScanRequest,
 ): Promise<ExitCode> {
-  warnOfVault(guard.state.settings(), output);
-
   let exitCode: ExitCode = 0;
   const deferredErrors: AttestryError[] = [];
   const warn = (summary: string, cause: unknown): void => {
@@ -117,6 +112,7 @@ export async function scanOnce(
   };
   await scanGuard(guard, { ...issuer, warn }, { kind: "scan", every: intervalSeconds, accept }, (result) => {
     printScanResult(result, output);
+    warnOfVault(guard.state.settings(), output);
     if (result.scan === 1) printFileOffer(guard, result.notices, output);
     exitCode = result.alarms.some(({ reasons }) => reasons.some((reason) => !ownReasons.includes(reason))) ? 1 : 0;
   });
@@ -124,11 +120,12 @@ export async function scanOnce(
   return exitCode || (deferredErrors[0]?.facts.exit ?? 0);
 }
 
-async function runGuardService(
-  { output, untilInterrupted }: CommandContext,
-  options: RunOptions,
-  guard: Guard,
-): Promise<ExitCode> {
+async function runGuardService({
+  guard,
+  options,
+  output,
+  untilInterrupted,
+}: GuardAction<RunOptions>): Promise<ExitCode> {
   const intervalSeconds = parseWholeNumber(options.every, "--every", 1, 14 * 86_400);
   const pollSeconds = parseWholeNumber(options.poll, "--poll", 1, 3600);
   const { name, vouchToken } = guard.state.settings();

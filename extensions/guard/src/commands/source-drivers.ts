@@ -10,6 +10,15 @@ import type { Drivers, PostgresConnection, SqlServerSession } from "../scanner/i
 /** Milliseconds. If a request exceeds its timeout, the connection is taken to be dead. */
 const timeouts = { connect: 15_000, request: 1_800_000 };
 
+async function readExactly(
+  bytes: Uint8Array,
+  options: { wanted: readonly string[]; sheet?: string | undefined },
+): ReturnType<typeof import("@attestry/intake").readTableFile> {
+  const { readTableFile } = await import("@attestry/intake");
+  const { openDatabase } = await import("@attestry/cli/internal/geopackage");
+  return readTableFile(bytes, { ...options, openDatabase, isExact: true });
+}
+
 export const drivers: Drivers = {
   async postgres(address): Promise<PostgresConnection> {
     const { parseDatabaseUrl } = await import("@attestry/platform/internal/postgres-address");
@@ -54,10 +63,8 @@ export const drivers: Drivers = {
   },
 
   async listSheets(path) {
-    const { readTableFile } = await import("@attestry/intake");
-    const { openDatabase } = await import("@attestry/cli/internal/geopackage");
     const listSheetNames = async (sheet?: string): Promise<readonly string[]> =>
-      (await readTableFile(readBytes(path), { wanted: [], isExact: true, openDatabase, sheet })).sheets?.names ?? [];
+      (await readExactly(readBytes(path), { wanted: [], sheet })).sheets?.names ?? [];
     return listSheetNames().catch((error: unknown) => {
       if (!isAttestryError(error) || error.data["choice"] !== "sheet") throw error;
       return listSheetNames((error.data["names"] as string[])[0]); // the error's list lacks hidden sheets
@@ -65,18 +72,15 @@ export const drivers: Drivers = {
   },
 
   async readExport(path, options) {
-    const { readTableFile } = await import("@attestry/intake");
-    const { openDatabase } = await import("@attestry/cli/internal/geopackage");
     const bytes = readBytes(path);
-    const readOptions = { ...options, openDatabase, isExact: true };
     try {
-      return await readTableFile(bytes, readOptions);
+      return await readExactly(bytes, options);
     } catch (error) {
       if (!isAttestryError(error) || error.data["choice"] !== "sheet") throw error;
       const refusal = new AttestryError(error.code, error.message.replace("--sheet", "--table"));
       if (!options.isOnlyTable) throw refusal;
       // If only one table is guarded, the workbook's sheet need not have that table's name.
-      return readTableFile(bytes, { ...readOptions, sheet: undefined }).catch(() => Promise.reject(refusal));
+      return readExactly(bytes, { ...options, sheet: undefined }).catch(() => Promise.reject(refusal));
     }
   },
 };

@@ -1,11 +1,11 @@
 /** `attestry guard status`, `acknowledge` and `retire`: what the notary knows of guards, and what officers tell it. */
 
 import {
-  addExamplesHelp,
-  addNotesHelp,
   checkText,
   notaryClientOptions,
+  type OptionsOf,
   parseWholeNumber,
+  required,
   requiredTokenOptions,
   sanitize,
   setAction,
@@ -14,12 +14,7 @@ import { AttestryError } from "@attestry/core";
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
 import type { Command } from "commander";
 import { formatGuardLines } from "./format-guard-status.ts";
-import { addGuardOptions, addTokenOption, type GuardOptions } from "./guard-options.ts";
-
-const statusNotes: readonly string[] = [
-  '"attestry status --check" also warns of guards if the server has lost the record of an administrative action, ' +
-    "which may have been an alarm. In that case, repair the server.",
-];
+import { addGuardCommand, type GuardOptions, nameArgument } from "./guard-options.ts";
 
 function createClient(options: GuardOptions, roles: string): GuardClient {
   return createGuardClient({
@@ -38,19 +33,28 @@ function findGuardsByName(guards: readonly GuardState[], name: string): GuardSta
   );
 }
 
-export function configureStatus(guard: Command): void {
+const acknowledgeFlags = {
+  "--all": "every open alarm of the guard, up to 1,000",
+  "--reason <text>": required("staff can read it; the public log has only a hash"),
+};
+
+export function configureStatus(parent: Command): void {
   const readerRoles = "registrar, auditor or administrator";
-  const statusCommand = guard
-    .command("status")
-    .summary("show the server's guards and their alarms")
-    .description(
+  const statusCommand = addGuardCommand(parent, "status", {
+    summary: "show the server's guards and their alarms",
+    description:
       "Shows each guard that reports to the server. Exits with 1 while an alarm is not acknowledged, or a guard is " +
-        "overdue or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
-    )
-    .argument("[name]", "only this guard");
-  addGuardOptions(addTokenOption(statusCommand, readerRoles), "print one JSON object for each guard");
-  addExamplesHelp(statusCommand, { "attestry guard status": "last scans and alarms" });
-  addNotesHelp(statusCommand, statusNotes);
+      "overdue or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
+    args: { "[name]": "only this guard" },
+    role: readerRoles,
+    json: "one JSON object for each guard",
+    examples: { "attestry guard status": "last scans and alarms" },
+    notes: [
+      '"attestry status --check" also warns of guards if the server has lost the record of an administrative action, ' +
+        "which may have been an alarm. In that case, repair the server.",
+    ],
+  });
+
   setAction<GuardOptions>(statusCommand, async ({ output }, options, name) => {
     const allGuards = await createClient(options, readerRoles).list();
     const guards = typeof name === "string" ? findGuardsByName(allGuards, name) : allGuards;
@@ -62,19 +66,19 @@ export function configureStatus(guard: Command): void {
     return guards.some(({ openAlarms, problems = [] }) => openAlarms > 0 || problems.length > 0) ? 1 : 0;
   });
 
-  const acknowledgeCommand = guard
-    .command("acknowledge")
-    .summary("acknowledge alarms, with a reason")
-    .description("Records who has looked into the alarms, and why they need nothing more. This cannot be undone.")
-    .argument("<name>", "the guard's name")
-    .argument("[alarms...]", "their numbers, from attestry guard status")
-    .option("--all", "every open alarm of the guard, up to 1,000")
-    .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
-  addGuardOptions(addTokenOption(acknowledgeCommand, "registrar"), "print one JSON object for each alarm");
-  addExamplesHelp(acknowledgeCommand, {
-    'attestry guard acknowledge county 12 --reason "corrected under order 2026-88"': "one alarm, or one group",
+  const acknowledgeCommand = addGuardCommand(parent, "acknowledge", {
+    summary: "acknowledge alarms, with a reason",
+    description: "Records who has looked into the alarms, and why they need nothing more. This cannot be undone.",
+    args: { ...nameArgument, "[alarms...]": "their numbers, from attestry guard status" },
+    flags: acknowledgeFlags,
+    role: "registrar",
+    json: "one JSON object for each alarm",
+    examples: {
+      'attestry guard acknowledge county 12 --reason "corrected under order 2026-88"': "one alarm, or one group",
+    },
   });
-  type Options = GuardOptions & { readonly all?: boolean; readonly reason: string };
+
+  type Options = OptionsOf<typeof acknowledgeFlags> & GuardOptions;
   setAction<Options>(acknowledgeCommand, async ({ output }, options, name, numbers) => {
     const alarmIds = (numbers as string[]).map((text) =>
       parseWholeNumber(text, "An alarm", 0, Number.MAX_SAFE_INTEGER),
@@ -98,24 +102,28 @@ export function configureStatus(guard: Command): void {
     }
     return 0;
   });
-  configureRetire(guard);
+  configureRetire(parent);
 }
 
-function configureRetire(guard: Command): void {
-  const command = guard
-    .command("retire")
-    .summary("tell the server that a guard is no longer needed")
-    .description("Logs that no further scan is expected. Stop the guard first: if it scans again, it is watched again.")
-    .argument("<name>", "the guard's name")
-    .option("--signer <name>", "who signs its scans, if several guards have that name")
-    .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
-  addGuardOptions(addTokenOption(command, "registrar"), "print the guard as one JSON object");
-  addExamplesHelp(command, {
-    'attestry guard retire county --reason "the database was shut down"': "stops its warnings",
+const retireFlags = {
+  "--signer <name>": "who signs its scans, if several guards have that name",
+  "--reason <text>": required("staff can read it; the public log has only a hash"),
+};
+
+function configureRetire(parent: Command): void {
+  const command = addGuardCommand(parent, "retire", {
+    summary: "tell the server that a guard is no longer needed",
+    description: "Logs that no further scan is expected. Stop the guard first: if it scans again, it is watched again.",
+    flags: retireFlags,
+    role: "registrar",
+    json: "the guard as one JSON object",
+    examples: {
+      'attestry guard retire county --reason "the database was shut down"': "stops its warnings",
+    },
+    notes: ["Its open alarms stay open until they are acknowledged, and its proofs stay valid."],
   });
-  addNotesHelp(command, ["Its open alarms stay open until they are acknowledged, and its proofs stay valid."]);
-  type Options = GuardOptions & { readonly signer?: string; readonly reason: string };
-  setAction<Options>(command, async ({ output }, options, name) => {
+
+  setAction<OptionsOf<typeof retireFlags> & GuardOptions>(command, async ({ output }, options, name) => {
     checkText("--reason", options.reason);
     const client = createClient(options, "registrar");
     const guards = findGuardsByName(await client.list(), String(name));

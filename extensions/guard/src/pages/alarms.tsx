@@ -1,15 +1,13 @@
 /** A guard's open alarms, the form that acknowledges them, and those that were acknowledged. */
 import type { GuardAlarm, GuardClient, GuardFinding, GuardState } from "@attestry/core/client";
 import { type FindingTopic, findingTopics, groupTierOf, topicOf } from "@attestry/core/internal/findings";
-import { useAction, useDraft, useDraftState, useNumberFormat } from "@attestry/portal/internal/app";
-import { ChoiceField, FailureAlert, SubmitButton, TextField, Time } from "@attestry/portal/internal/parts";
+import { useDraft, useDraftState, useNumberFormat } from "@attestry/portal/internal/app";
+import { ActionForm, ChoiceField, TextField, Time } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { GuardWords } from "./guard-words.ts";
+import type { GuardProps, GuardWords } from "./guard-words.ts";
 
-export interface AlarmsProps {
-  readonly words: GuardWords;
-  readonly guard: GuardState;
+interface AlarmsProps extends GuardProps {
   /** Undefined for a user who may not acknowledge alarms. */
   readonly acknowledge: GuardClient["acknowledge"] | undefined;
 }
@@ -97,18 +95,23 @@ function Alarm({ words, name: guardName, alarm }: { words: GuardWords; name: str
           {words.alarm.acceptHint} <code>{`attestry guard accept ${guardName}`}</code>
         </p>
       )}
-      {acknowledged && (
-        <p>
-          <a href={`/entry/${acknowledged.entry}`}>
-            {words.alarm.acknowledgedBy} <bdi>{acknowledged.who}</bdi>
-          </a>
-          , <Time at={acknowledged.time} />:{" "}
-          <strong>
-            <bdi>{acknowledged.reason}</bdi>
-          </strong>
-        </p>
-      )}
+      {acknowledged && <Decision label={words.alarm.acknowledgedBy} decision={acknowledged} />}
     </div>
+  );
+}
+
+/** Who acknowledged an alarm or retired a guard, when, and why. */
+export function Decision({ label, decision }: { label: string; decision: NonNullable<GuardState["retired"]> }): VNode {
+  return (
+    <p>
+      <a href={`/entry/${decision.entry}`}>
+        {label} <bdi>{decision.who}</bdi>
+      </a>
+      , <Time at={decision.time} />:{" "}
+      <strong>
+        <bdi>{decision.reason}</bdi>
+      </strong>
+    </p>
   );
 }
 
@@ -160,20 +163,24 @@ function AcknowledgeForm({ words, alarms, acknowledge, onDone }: AcknowledgeForm
   const [selectedId, setSelectedId] = useDraftState(draft, "selectedId", String(preselected?.id ?? ids[0]));
   const [reason, setReason] = useDraftState(draft, "reason", "");
   const [isReasonMissing, setReasonMissing] = useState(false);
-  const { busy, error, run } = useAction(draft);
-  const reasonFieldId = `reason-${ids[0]}`;
-  async function submit(event: Event): Promise<void> {
-    event.preventDefault();
+  const validate = (): boolean => {
     setReasonMissing(reason.trim() === "");
-    if (reason.trim() === "") return;
-    if (!busy && (await run(() => acknowledge(selectedId === "all" ? ids : [Number(selectedId)], reason)))) onDone();
-  }
+    return reason.trim() !== "";
+  };
   const options = [
     ...alarms.map((alarm) => [String(alarm.id), titleOf(words, alarm, formatCount)] as const),
     ["all", labels.all(ids.length)] as const,
   ];
   return (
-    <form class="guard__form" onSubmit={submit} aria-busy={busy}>
+    <ActionForm
+      class="guard__form"
+      words={words}
+      label={labels.button}
+      draft={draft}
+      validate={validate}
+      action={() => acknowledge(selectedId === "all" ? ids : [Number(selectedId)], reason)}
+      onDone={onDone}
+    >
       {ids.length > 1 && (
         <ChoiceField
           id={`which-${ids[0]}`}
@@ -184,15 +191,13 @@ function AcknowledgeForm({ words, alarms, acknowledge, onDone }: AcknowledgeForm
         />
       )}
       <TextField
-        id={reasonFieldId}
+        id={`reason-${ids[0]}`}
         label={labels.reason}
         hint={labels.hint}
         error={isReasonMissing ? labels.reasonMissing : undefined}
         value={reason}
         onInput={setReason}
       />
-      {error && <FailureAlert words={words} error={error} />}
-      <SubmitButton label={labels.button} />
-    </form>
+    </ActionForm>
   );
 }

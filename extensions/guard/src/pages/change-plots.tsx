@@ -1,10 +1,10 @@
 /** A guard's changes over time: for each of its latest scans, and for each day once there are several. */
-import type { GuardDay, GuardState } from "@attestry/core/client";
+import type { GuardDay } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
 import { useNumberFormat, useShell } from "@attestry/portal/internal/app";
 import { Plot, type PlotProps } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import type { GuardWords } from "./guard-words.ts";
+import type { GuardProps } from "./guard-words.ts";
 
 type Counts = Omit<GuardDay, "day">;
 
@@ -12,7 +12,7 @@ const kinds = ["added", "changed", "removed"] as const;
 const secondsPerDay = 86_400;
 const maxDays = 90;
 
-export function ChangePlots({ words, guard: { scans, days } }: { words: GuardWords; guard: GuardState }): VNode {
+export function ChangePlots({ words, guard: { scans, days } }: GuardProps): VNode {
   const { language } = useShell();
   const formatCount = useNumberFormat();
   const labels = words.changes;

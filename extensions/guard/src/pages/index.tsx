@@ -16,7 +16,7 @@ import type { VNode } from "preact";
 import { useMemo } from "preact/hooks";
 import { Alarms, Findings } from "./alarms.tsx";
 import { ChangePlots } from "./change-plots.tsx";
-import type { GuardWords } from "./guard-words.ts";
+import type { GuardProps, GuardWords } from "./guard-words.ts";
 import { GuardProblems, RetireForm } from "./retirement.tsx";
 import "@attestry/portal/internal/marks.scss";
 import "../style/guards.scss";
@@ -34,16 +34,12 @@ function Guards({ words, session }: { readonly words: GuardWords; readonly sessi
   // The list is not reloaded on a timer, since that would keep an idle session alive.
   const { value, problem, reload } = useReloadable(client.list);
   const guards = value?.toSorted((a, b) => Math.sign(b.openAlarms) - Math.sign(a.openAlarms));
-  const acknowledge: GuardClient["acknowledge"] = async (alarms, reason) => {
-    const result = await client.acknowledge(alarms, reason);
+  function reloadAfter<T>(result: T): T {
     reload();
     return result;
-  };
-  const retire: GuardClient["retire"] = async (guard, reason) => {
-    const result = await client.retire(guard, reason);
-    reload();
-    return result;
-  };
+  }
+  const acknowledge: GuardClient["acknowledge"] = (...args) => client.acknowledge(...args).then(reloadAfter);
+  const retire: GuardClient["retire"] = (...args) => client.retire(...args).then(reloadAfter);
   const mayDecide = hasPermission(session, "guard:acknowledge");
   return (
     <div class="guards">
@@ -72,11 +68,6 @@ function Guards({ words, session }: { readonly words: GuardWords; readonly sessi
       ))}
     </div>
   );
-}
-
-interface GuardProps {
-  readonly words: GuardWords;
-  readonly guard: GuardState;
 }
 
 function GuardStatus({ words: { states }, guard }: GuardProps): VNode {

@@ -1,38 +1,23 @@
 /** Why a guard is not watching, the form that retires it, and who has retired it. */
-import type { GuardClient, GuardState } from "@attestry/core/client";
+import type { GuardClient } from "@attestry/core/client";
 import { useDraft, useDraftState } from "@attestry/portal/internal/app";
-import { ActionForm, TextField, Time } from "@attestry/portal/internal/parts";
+import { ActionForm, TextField } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
-import type { GuardWords } from "./guard-words.ts";
+import { Decision } from "./alarms.tsx";
+import type { GuardProps } from "./guard-words.ts";
 
-interface RetirementProps {
-  readonly words: GuardWords;
-  readonly guard: GuardState;
-}
-
-export function GuardProblems({ words, guard: { problems = [], retired } }: RetirementProps): VNode {
-  if (retired === undefined)
-    return (
-      <>
-        {problems.map((problem) => (
-          <p key={problem}>{words.problems[problem]}</p>
-        ))}
-      </>
-    );
+export function GuardProblems({ words, guard: { problems = [], retired } }: GuardProps): VNode {
+  if (retired !== undefined) return <Decision label={words.retire.retiredBy} decision={retired} />;
   return (
-    <p>
-      <a href={`/entry/${retired.entry}`}>
-        {words.retire.retiredBy} <bdi>{retired.who}</bdi>
-      </a>
-      , <Time at={retired.time} />:{" "}
-      <strong>
-        <bdi>{retired.reason}</bdi>
-      </strong>
-    </p>
+    <>
+      {problems.map((problem) => (
+        <p key={problem}>{words.problems[problem]}</p>
+      ))}
+    </>
   );
 }
 
-export function RetireForm({ words, guard, retire }: RetirementProps & Pick<GuardClient, "retire">): VNode {
+export function RetireForm({ words, guard, retire }: GuardProps & Pick<GuardClient, "retire">): VNode {
   const id = `retire-${encodeURIComponent(`${guard.name} ${guard.issuer}`)}`;
   const draft = useDraft(id);
   const [reason, setReason] = useDraftState(draft, "reason", "");

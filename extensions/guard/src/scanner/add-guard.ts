@@ -8,7 +8,6 @@ import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder, renameFileSync } from "@attestry/files";
 import { readCatalogue } from "./catalogue/known-catalogue.ts";
-import type { DroppedSettings } from "./dropped-settings.ts";
 import { type GuardSettings, usageError } from "./guard-settings.ts";
 import { type GuardPlan, type PlannedTable, type PlanRequest, planGuard } from "./plan-guard.ts";
 import { findNewestLoggedHash, type GuardIssuer } from "./register-scans.ts";
@@ -29,10 +28,8 @@ export interface AddOptions extends PlanRequest, Pick<GuardSettings, "name" | "k
   readonly existing?: "replace" | "restart" | undefined;
 }
 
-export interface AddResult {
+export interface AddResult extends Pick<GuardPlan, "dropped" | "links"> {
   readonly tables: readonly PlannedTable[];
-  readonly dropped: DroppedSettings;
-  readonly links: GuardPlan["links"];
   /** The token with which the application sends vouchers, if a new one was made. The guard stores only its hash. */
   readonly token: string | undefined;
 }

@@ -1,6 +1,6 @@
 /** A guard's settings as options of `guard add`, with the names that its tables and columns have now. */
 import { hashDocument } from "@attestry/core/row";
-import { hasNameOrAlias, type KnownColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
+import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { currentNameOf } from "./catalogue/table-names.ts";
 import { encodeRule, type GuardRule } from "./guard-settings.ts";
 import type { GuardState } from "./state/guard-state.ts";
@@ -26,20 +26,15 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
     const knownTable = byName.get(tableSettings.name);
     return {
       tableSettings,
-      pinned: knownTable,
+      knownTable,
       name: knownTable ? currentNameOf(knownTable) : (tableSettings.called ?? tableSettings.name),
     };
   });
-  const tableOptions = tables.flatMap(({ tableSettings, pinned: knownTable, name }): CommandOption[] => {
+  const tableOptions = tables.flatMap(({ tableSettings, knownTable, name }): CommandOption[] => {
     if (knownTable?.fault === "table-missing") return [];
     const columns = knownTable?.columns.length ? knownTable.columns : undefined;
-    const currentNamesOf = (column: string): string[] => {
-      const found =
-        columns?.find((candidate) => candidate.name === column) ??
-        columns?.find((candidate) => hasNameOrAlias(candidate, column));
-      if (columns === undefined) return [column];
-      return found === undefined ? [] : [found.name];
-    };
+    const currentNamesOf = (column: string): string[] =>
+      columns === undefined ? [column] : [findColumn(columns, column)?.name ?? []].flat();
     const rules = tableSettings.rules.flatMap((rule) => (columns ? withCurrentColumnNames(rule, columns) : rule));
     return [
       ...(settings.all && !tableSettings.isNamed ? [] : [["--table", name] as const]),

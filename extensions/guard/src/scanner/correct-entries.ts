@@ -24,6 +24,25 @@ export async function findScanEntry(
   return entries.find((found) => found.hash === hash && found.contentType === scanContentType)?.index;
 }
 
+/** Yields the entries of a guard's scans, newest first. @param limit how many are fetched at once */
+export async function* listLoggedScans(
+  notary: NotaryClient,
+  { guard, issuer }: Pick<StoredScan, "guard" | "issuer">,
+  limit: number,
+): AsyncGenerator<{ readonly hash: string; readonly index: number }> {
+  let cursor: string | undefined;
+  do {
+    const { entries, next } = await notary.find({
+      subject: guardSubject(guard),
+      issuer,
+      limit,
+      ...(cursor && { cursor }),
+    });
+    yield* entries.filter(({ contentType }) => contentType === scanContentType);
+    cursor = entries.length > 0 ? next : undefined;
+  } while (cursor !== undefined);
+}
+
 /**
  * Corrects the noted entry of every scan. All scans must be in the log.
  * @returns whether any was wrong
@@ -31,21 +50,15 @@ export async function findScanEntry(
  */
 export async function correctScanEntries(state: GuardState, notary: NotaryClient): Promise<boolean> {
   let scan = readLastScan(state);
-  let cursor: string | undefined;
   let isCorrected = false;
-  while (scan !== undefined) {
-    const query = { subject: guardSubject(scan.guard), issuer: scan.issuer, limit: pageSize };
-    const { entries, next } = await notary.find({ ...query, ...(cursor && { cursor }) });
-    for (const { hash, index, contentType } of entries) {
-      if (scan === undefined || hash !== scan.hash || contentType !== scanContentType) continue;
-      if (scan.entry !== index) {
-        storeScanEntryIndex(state, scan.number, index);
-        isCorrected = true;
-      }
-      scan = scan.number === 1 ? undefined : readScan(state, scan.number - 1);
+  for await (const { hash, index } of scan ? listLoggedScans(notary, scan, pageSize) : []) {
+    if (hash !== scan?.hash) continue;
+    if (scan.entry !== index) {
+      storeScanEntryIndex(state, scan.number, index);
+      isCorrected = true;
     }
-    if (next === undefined) break;
-    cursor = next;
+    if (scan.number === 1) break;
+    scan = readScan(state, scan.number - 1);
   }
   return isCorrected;
 }

@@ -2,8 +2,9 @@
 import { AttestryError } from "@attestry/core";
 import type { TableDescription } from "@attestry/core/row";
 import { compareCatalogue } from "./catalogue/compare-catalogue.ts";
-import { hasNameOrAlias, readCatalogue } from "./catalogue/known-catalogue.ts";
+import { findColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { openTableSnapshot } from "./catalogue/locate-tables.ts";
+import type { GuardedColumn } from "./catalogue/table-layout.ts";
 import { withFileHashes } from "./scan/hash-files.ts";
 import type { Guard } from "./scan-guard.ts";
 import { dialectOf } from "./sources/open-snapshot.ts";
@@ -49,11 +50,7 @@ export async function findScannedValues(
       throw new AttestryError("USAGE", `The table ${table.name} cannot be read. ${readPlan?.message}`);
     const { layout } = readPlan;
     const { columns, sourceTable } = layout;
-    const indexOf = (name: string): number => {
-      const index = columns.findIndex((column) => column.name === name);
-      return index >= 0 ? index : columns.findIndex((column) => hasNameOrAlias(column, name));
-    };
-    const sourceIndexes = table.columns.map(({ name }) => indexOf(name));
+    const sourceIndexes = table.columns.map(({ name }) => columns.indexOf(findColumn(columns, name) as GuardedColumn));
     const conversions = table.columns.map((column, index) =>
       createConversion(column, columns[sourceIndexes[index] as number] ?? column, dialectOf(settings.source)),
     );
@@ -63,7 +60,7 @@ export async function findScannedValues(
       return texts.find((text) => text !== undefined && matchesCellHash(cellHashes, index, text));
     }
     const keyIndexes = table.key.map((name) => table.columns.findIndex((column) => column.name === name));
-    const keyNames = table.key.flatMap((name) => columns[indexOf(name)]?.name ?? []);
+    const keyNames = table.key.flatMap((name) => findColumn(columns, name)?.name ?? []);
     const canFindByKey = keyValues !== undefined && keyNames.length === keyValues.length;
     let sourceRow: Row | undefined;
     for await (const batch of canFindByKey

@@ -97,6 +97,8 @@ export function parseRule(text: string, table: string, columns: readonly string[
   throw usageError(`--rule ${text}: the table ${table} has no such column. It has: ${columns.join(", ")}.`);
 }
 
+export const coversWholeRows = ({ kind }: GuardRule): boolean => kind === "append-only" || kind === "closed";
+
 export function encodeRule(rule: GuardRule): string {
   if (!("column" in rule)) return rule.kind;
   return `${rule.kind}:${rule.column}${"value" in rule ? `=${rule.value}` : ""}`;

@@ -1,5 +1,5 @@
 /** Moves the rules that name a column to the columns that have taken its place, or removes them. */
-import type { ScanFinding } from "@attestry/core/row";
+import { createFinding } from "./catalogue/catalogue-differences.ts";
 import { hasNameOrAlias, type KnownTable, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { findKnownTable } from "./catalogue/table-names.ts";
 import { encodeRule, type GuardRule, type GuardSettings, parseRule, usageError } from "./guard-settings.ts";
@@ -45,13 +45,8 @@ export function moveRule(state: GuardState, { table, column, targets, by }: Rule
       isMoved(file) ? destinations.map((to) => ({ ...file, column: to.column })) : file,
     );
     const uniqueRules = [...new Map(movedRules.map((rule) => [encodeRule(rule), rule])).values()];
-    const finding: ScanFinding = {
-      reason: "rule-moved",
-      table: tableSettings.name,
-      columns: [column],
-      rows: 0,
-      detail: `${targets.length === 0 ? "removed" : `moved to ${destinations.map((to) => to.column).join(", ")}`} by ${by}`,
-    };
+    const outcome = targets.length === 0 ? "removed" : `moved to ${destinations.map((to) => to.column).join(", ")}`;
+    const finding = createFinding("rule-moved", tableSettings.name, [column], `${outcome} by ${by}`);
     const after = readLastScanNumber(state);
     const unreported = settings.accepted?.after === after ? settings.accepted.findings : [];
     state.write("settings", {

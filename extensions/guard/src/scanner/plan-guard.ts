@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
 import { inheritKnownTables } from "./catalogue/inherit-known-tables.ts";
-import { hasNameOrAlias } from "./catalogue/known-catalogue.ts";
+import { findColumn } from "./catalogue/known-catalogue.ts";
 import {
   type LocatedTable,
   type LocateSettings,
@@ -229,10 +229,7 @@ async function planTable(
   const ruleCoverage: PlannedTable["rules"][number][] = [];
   for (const rule of rules) {
     const text = `${name}:${encodeRule(rule)}`;
-    const columnName = "column" in rule ? rule.column : "";
-    const column =
-      layout.columns.find((candidate) => candidate.name === columnName) ??
-      layout.columns.find((candidate) => hasNameOrAlias(candidate, columnName));
+    const column = "column" in rule ? findColumn(layout.columns, rule.column) : undefined;
     const currentRule = "column" in rule && column ? { ...rule, column: column.name } : rule;
     if ("column" in rule && column === undefined) throw usageError(`--rule ${text}: that column is ignored.`);
     if (rule.kind === "fixed-files" && !layout.columns.some(({ contentOf }) => contentOf))

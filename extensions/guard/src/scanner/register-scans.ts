@@ -5,7 +5,7 @@
 import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
 import type { NotaryClient, VaultClient } from "@attestry/core/client";
 import { guardSubject, scanContentType } from "@attestry/core/row";
-import { findScanEntry } from "./correct-entries.ts";
+import { findScanEntry, listLoggedScans } from "./correct-entries.ts";
 import { usageError } from "./guard-settings.ts";
 import { type GuardState, stateMismatchError } from "./state/guard-state.ts";
 import { readLastScan, readScan, type StoredScan, storeScanEntryIndex } from "./state/stored-scans.ts";
@@ -25,29 +25,26 @@ export interface GuardIssuer {
   explainRefusal?(error: AttestryError): AttestryError;
 }
 
-export function signScan({ signer, issuer, chain }: GuardIssuer, name: string, hash: string): Promise<Uint8Array> {
-  const claims = { issuer, subject: guardSubject(name), digest: decodeHex(hash), contentType: scanContentType };
+export function signContent(
+  { signer, issuer, chain }: GuardIssuer,
+  subject: string,
+  digest: Uint8Array,
+  contentType: string,
+): Promise<Uint8Array> {
   const issuedAt = Math.floor(Date.now() / 1000);
-  return signStatement({ ...claims, issuedAt }, signer, { ...(chain && { chain }) });
+  return signStatement({ issuer, subject, digest, contentType, issuedAt }, signer, { ...(chain && { chain }) });
 }
+
+export const signScan = (issuer: GuardIssuer, name: string, hash: string): Promise<Uint8Array> =>
+  signContent(issuer, guardSubject(name), decodeHex(hash), scanContentType);
 
 /** The hash of the newest scan in the log by this issuer and for the guard `name`. */
 export async function findNewestLoggedHash(
   { notary, issuer }: Pick<GuardIssuer, "notary" | "issuer">,
   name: string,
 ): Promise<string | undefined> {
-  for (let cursor: string | undefined; ; ) {
-    const { entries, next } = await notary.find({
-      subject: guardSubject(name),
-      issuer,
-      limit: 1,
-      ...(cursor && { cursor }),
-    });
-    const [entry] = entries;
-    if (entry?.contentType === scanContentType) return entry.hash;
-    if (entry === undefined || next === undefined) return undefined;
-    cursor = next;
-  }
+  for await (const { hash } of listLoggedScans(notary, { guard: name, issuer }, 1)) return hash;
+  return undefined;
 }
 
 /**

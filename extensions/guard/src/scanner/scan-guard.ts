@@ -2,6 +2,7 @@
 import type { NotaryClient } from "@attestry/core/client";
 import { hasCode } from "@attestry/core/internal/fallback";
 import type { ScanFinding } from "@attestry/core/row";
+import { createFinding } from "./catalogue/catalogue-differences.ts";
 import { correctScanEntries } from "./correct-entries.ts";
 import { deliverReports } from "./deliver-reports.ts";
 import { usageError } from "./guard-settings.ts";
@@ -68,7 +69,7 @@ export function scanGuard(
     const undelivered: ScanFinding[] = [];
     await deliverWithTrueEntries(state, issuer.notary, newestNumber).catch((error: unknown) => {
       issuer.warn("The notary did not take the scan's report.", error);
-      undelivered.push({ reason: "undelivered", table: null, columns: [], rows: 0 });
+      undelivered.push(createFinding("undelivered", null));
     });
     if (firstUnreported <= newestNumber) {
       const result = summarizeScans(state, firstUnreported, newestNumber);

@@ -3,7 +3,6 @@ import { test } from "node:test";
 import { createState, storeInventedScan } from "../../test-kit/sample-state.ts";
 import { createFinding } from "./catalogue/catalogue-differences.ts";
 import { summarizeScans } from "./scan-summary.ts";
-import { storeTableFaults } from "./state/table-faults.ts";
 
 const counts = (name: string, count: number) => ({
   name,
@@ -58,7 +57,7 @@ test("why a table cannot be read is told only with that alarm, and only of the n
     createFinding("table-missing", "liens"),
   ];
   for (const _ of [1, 2]) await storeInventedScan(state, { alarms });
-  storeTableFaults(state, new Map([["deeds", "locked"]]));
+  state.write("faults", [["deeds", "locked"]]);
   const messagesAt = (scan: number) =>
     summarizeScans(state, scan, scan).alarms.map((alarm) => ("message" in alarm ? alarm.message : "none"));
   assert.deepEqual(messagesAt(2), ["locked", "locked", "none", "none"]);

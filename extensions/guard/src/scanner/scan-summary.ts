@@ -6,7 +6,6 @@ import { readNamedChanges } from "./catalogue/table-names.ts";
 import type { Change } from "./state/change-list.ts";
 import type { GuardState } from "./state/guard-state.ts";
 import { readLastScanNumber, readScan, type StoredScan } from "./state/stored-scans.ts";
-import { readTableFaults } from "./state/table-faults.ts";
 
 /** A finding about a whole table or the guard. */
 type TableAlarm = Omit<ScanFinding, "reason"> & {
@@ -48,7 +47,7 @@ export function summarizeScans(state: GuardState, from: number, to: number): Sca
   const tableAlarms: TableAlarm[] = [];
   const notices: ScanFinding[] = [];
   const grouper = createChangeGrouper<Change>();
-  const faults = to === readLastScanNumber(state) ? readTableFaults(state) : undefined;
+  const faults = to === readLastScanNumber(state) ? new Map(state.read<[string, string][]>("faults")) : undefined;
   function faultMessageOf(reason: string, table: string | null): Pick<TableAlarm, "message"> {
     const message = /^table-(missing|unreadable)$/.test(reason) ? faults?.get(table ?? "") : undefined;
     return message === undefined ? {} : { message };

@@ -4,21 +4,13 @@
  */
 
 import { createHmac } from "node:crypto";
-import {
-  AttestryError,
-  decodeHex,
-  encodeHex,
-  encodeUtf8,
-  isAttestryError,
-  sha256,
-  signStatement,
-} from "@attestry/core";
+import { AttestryError, decodeHex, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { exactObject, parseSettings, v } from "@attestry/core/internal/schema";
 import { storeBytes } from "@attestry/core/internal/store";
 import { guardSubject, type TableDescription } from "@attestry/core/row";
 import { usageError } from "./guard-settings.ts";
-import type { GuardIssuer } from "./register-scans.ts";
+import { type GuardIssuer, signContent } from "./register-scans.ts";
 import type { Row } from "./sources/snapshot.ts";
 import { createKeyHasher, mapValueOf, toBufferView } from "./state/cells.ts";
 import { type GuardState, stateMismatchError, withGuardLock } from "./state/guard-state.ts";
@@ -63,8 +55,7 @@ export async function moveToVault(state: GuardState, issuer: GuardIssuer, signal
     const content = encodeVaultContent(state, version);
     const digest = sha256(content);
     const subject = `${guardSubject(name)}/${encodeHex(digest).slice(0, 16)}`;
-    const claims = { issuer: issuer.issuer, subject, digest, contentType, issuedAt: Math.floor(Date.now() / 1000) };
-    const statement = await signStatement(claims, issuer.signer, { ...(issuer.chain && { chain: issuer.chain }) });
+    const statement = await signContent(issuer, subject, digest, contentType);
     await storeBytes(issuer.vault(), content, {
       contentType,
       recordClass: recordClass as string,

@@ -21,16 +21,10 @@ export const guardExtension: ServerExtension<GuardCode> = {
   },
 };
 
-function checkGuard({
-  name: about,
-  problems = [],
-  retired,
-  scans,
-  unreadableTables,
-}: GuardState): Finding<GuardCode>[] {
+function checkGuard({ name, problems = [], retired, scans, unreadableTables }: GuardState): Finding<GuardCode>[] {
   if (retired !== undefined) return [];
   const time = scans.findLast(({ kind }) => kind === "scan")?.time;
-  const facts = { about, ...(time !== undefined && { time }) };
+  const facts = { about: name, ...(time !== undefined && { time }) };
   if (problems.length === 0) return [{ code: "guard-working", ...facts }];
   return problems.map((problem) => ({
     code: `guard-${problem}`,

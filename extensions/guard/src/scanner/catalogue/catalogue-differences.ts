@@ -116,38 +116,12 @@ export function compareColumns(
   { columns: storedColumns }: KnownTable,
   layout: TableLayout,
 ): void {
-  const addFinding = (
-    list: ScanFinding[],
-    reason: string,
-    columns: readonly KnownColumn[],
-    details: string[] = [],
-  ): void => {
-    const names = columns.map(({ name }) => name);
-    if (names.length > 0) list.push(createFinding(reason, layout.name, names, details.join(", ")));
-  };
   const storedColumnOf = ({ storedIndex }: GuardedColumn): KnownColumn => storedColumns[storedIndex] as KnownColumn;
   const keptColumns = layout.columns.filter(
     ({ storedIndex, contentOf }) => storedIndex >= 0 && contentOf === undefined,
   );
   const renamed = keptColumns.filter((column) => storedColumnOf(column).name !== column.name);
   const retyped = keptColumns.filter((column) => storedColumnOf(column).type !== column.type);
-  addFinding(
-    findings.alarms,
-    "column-renamed",
-    renamed,
-    renamed.map((column) => `${storedColumnOf(column).name} → ${column.name}`),
-  );
-  addFinding(
-    findings.alarms,
-    "column-retyped",
-    retyped,
-    retyped.map((column) => `${storedColumnOf(column).type} → ${column.type}`),
-  );
-  addFinding(
-    findings.alarms,
-    "column-replaced",
-    keptColumns.filter((column) => isReplaced(column) && !renamed.includes(column)),
-  );
   const continuedIndexes = new Set(
     layout.columns.flatMap(({ storedIndex, identityIndex }) => [storedIndex, identityIndex]),
   );
@@ -155,19 +129,19 @@ export function compareColumns(
     ({ name, contentOf }, index) =>
       !continuedIndexes.has(index) && contentOf === undefined && !layout.ignoredColumns.includes(name),
   );
-  addFinding(
-    findings.alarms,
-    "column-withheld",
-    lostColumns.filter(({ name }) => layout.withheldColumns.includes(name)),
-  );
-  addFinding(
-    findings.alarms,
-    "column-removed",
-    lostColumns.filter(({ name }) => !layout.withheldColumns.includes(name)),
-  );
-  addFinding(
-    findings.notices,
-    "column-added",
-    layout.columns.filter(({ storedIndex }) => storedIndex < 0),
-  );
+  const isWithheld = ({ name }: KnownColumn): boolean => layout.withheldColumns.includes(name);
+
+  const differences: [reason: string, columns: KnownColumn[], details?: string[]][] = [
+    ["column-renamed", renamed, renamed.map((column) => `${storedColumnOf(column).name} → ${column.name}`)],
+    ["column-retyped", retyped, retyped.map((column) => `${storedColumnOf(column).type} → ${column.type}`)],
+    ["column-replaced", keptColumns.filter((column) => isReplaced(column) && !renamed.includes(column))],
+    ["column-withheld", lostColumns.filter(isWithheld)],
+    ["column-removed", lostColumns.filter((column) => !isWithheld(column))],
+    ["column-added", layout.columns.filter(({ storedIndex }) => storedIndex < 0)],
+  ];
+  for (const [reason, columns, details] of differences) {
+    const names = columns.map(({ name }) => name);
+    const list = reason === "column-added" ? findings.notices : findings.alarms;
+    if (names.length > 0) list.push(createFinding(reason, layout.name, names, details?.join(", ")));
+  }
 }

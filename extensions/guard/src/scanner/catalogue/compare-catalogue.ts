@@ -3,7 +3,13 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { TableDescription } from "@attestry/core/row";
-import { type GuardRule, type GuardSettings, isIgnored, type TableSettings } from "../guard-settings.ts";
+import {
+  coversWholeRows,
+  type GuardRule,
+  type GuardSettings,
+  isIgnored,
+  type TableSettings,
+} from "../guard-settings.ts";
 import { createTableFault, type Snapshot, type SourceTable } from "../sources/snapshot.ts";
 import type { StoredScan } from "../state/stored-scans.ts";
 import {
@@ -128,7 +134,7 @@ function findLapsedColumns(
   previous: KnownTable | undefined,
   ignore: GuardSettings["ignore"],
 ): string[] {
-  if (!rules.some(({ kind }) => kind === "append-only" || kind === "closed")) return [];
+  if (!rules.some(coversWholeRows)) return [];
   const covered = [...(previous?.columns.map((column) => column.name) ?? []), ...(previous?.lapsed ?? [])];
   return withheldColumns.filter((column) => covered.includes(column) && !isIgnored(ignore, [name, called], column));
 }

@@ -79,3 +79,8 @@ export function storeCatalogue(state: GuardState, catalogue: KnownCatalogue): st
 export function hasNameOrAlias({ name, aliases }: KnownColumn, columnName: string): boolean {
   return name === columnName || aliases?.includes(columnName) === true;
 }
+
+/** The column that has that name, or else had it. */
+export function findColumn<T extends KnownColumn>(columns: readonly T[], name: string): T | undefined {
+  return columns.find((column) => column.name === name) ?? columns.find((column) => hasNameOrAlias(column, name));
+}

@@ -8,7 +8,7 @@ import {
   type SourceColumn,
   type SourceTable,
 } from "../sources/snapshot.ts";
-import { hasNameOrAlias, type KnownColumn, type KnownTable } from "./known-catalogue.ts";
+import { findColumn, type KnownColumn, type KnownTable } from "./known-catalogue.ts";
 
 export interface GuardedColumn extends KnownColumn {
   /** The index of the stored column that it is compared with, or -1: that of the same name, or else `identityIndex`. */
@@ -62,10 +62,8 @@ export function buildTableLayout(
   if (table.fault !== undefined) return table.fault;
   const plainColumns = table.columns.filter(({ isWithheld, contentOf }) => !isWithheld && contentOf === undefined);
   const readableColumns = matchStoredColumns(plainColumns, previous);
-  const findColumn = (columnName: string): GuardedColumn | undefined =>
-    readableColumns.find((column) => column.name === columnName) ??
-    readableColumns.find((column) => hasNameOrAlias(column, columnName));
-  const missingColumn = chosenKey?.find((column) => findColumn(column) === undefined);
+  const findReadable = (columnName: string): GuardedColumn | undefined => findColumn(readableColumns, columnName);
+  const missingColumn = chosenKey?.find((column) => findReadable(column) === undefined);
   if (missingColumn !== undefined) {
     const availableNames = plainColumns.map((column) => column.name).join(", ");
     return createTableFault(
@@ -74,8 +72,8 @@ export function buildTableLayout(
   }
   // If the primary key is dropped, its columns go on naming the rows.
   const candidates = [chosenKey ?? [], table.key, previous?.isSameSettings ? previous.key : []];
-  const key = (candidates.find((candidate) => candidate.length > 0 && candidate.every(findColumn)) ?? []).map(
-    (keyColumn) => findColumn(keyColumn)?.name as string,
+  const key = (candidates.find((candidate) => candidate.length > 0 && candidate.every(findReadable)) ?? []).map(
+    (keyColumn) => findReadable(keyColumn)?.name as string,
   );
   const newPatterns = previous?.isSameSettings
     ? []
@@ -104,7 +102,7 @@ export function buildTableLayout(
     ...guardedColumns.filter((column) => largeObjectColumns.has(column.name)).map(toContentColumn),
   ];
   const fileColumns = fileSettings.flatMap(({ column, folder }) => {
-    const columnIndex = guardedColumns.indexOf(findColumn(column) as GuardedColumn);
+    const columnIndex = guardedColumns.indexOf(findReadable(column) as GuardedColumn);
     return columnIndex < 0 ? [] : { at: columnIndex, folder };
   });
   const columns = [

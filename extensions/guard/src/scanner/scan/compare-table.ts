@@ -19,7 +19,7 @@ import { createValueComparer } from "./compare-cell.ts";
 import type { Bucket, ComparedRows, NewRows } from "./hash-bucket.ts";
 import { hashOnThisThread, hashOnTwoThreads } from "./hash-on-threads.ts";
 import { hashRowKey, keyingOf, keyValuesOf, type SpilledRows } from "./spill-table.ts";
-import type { ScanStep, TableStep } from "./table-step.ts";
+import { type RowChange, removeRow, type ScanStep, type TableStep } from "./table-step.ts";
 
 /** The fewest rows for which a second thread is used. A smaller table is hashed faster than a thread starts. */
 const minRowsForThread = 30_000;
@@ -101,24 +101,23 @@ export async function compareTable(
     freeBuffer(newRows.rows.bytes);
   }
 
+  function recordAdded(key: string, row: Row, foundBy: RowChange["foundBy"]): void {
+    const text = keyTextOf(key, row);
+    table.recordChange({ key, text, storedRow: undefined, newValues: valuesOf(row), newKey: newKeyOf(row), foundBy });
+  }
+
+  const versionOf = (key: string, row: Row, json: string, cells: Buffer): RowVersion => ({
+    key,
+    text: keyTextOf(key, row),
+    since: scanNumber,
+    cells,
+    kept: storesValues ? json : null,
+  });
+
   function addRow(key: string, json: string): void {
     const row: Row = JSON.parse(json);
-    const addedRow = {
-      key,
-      text: keyTextOf(key, row),
-      since: scanNumber,
-      cells: createCells(row),
-      kept: storesValues ? json : null,
-    };
-    table.recordChange({
-      key,
-      text: addedRow.text,
-      storedRow: undefined,
-      newValues: valuesOf(row),
-      newKey: newKeyOf(row),
-      foundBy: rowChangeSource,
-    });
-    rowWriter.replace(undefined, addedRow);
+    recordAdded(key, row, rowChangeSource);
+    rowWriter.replace(undefined, versionOf(key, row, json, createCells(row)));
     hasAddedOrRemoved = true;
   }
 
@@ -154,13 +153,7 @@ export async function compareTable(
       if (compareValue(original, row[index] ?? null, column) !== "same") uncheckedColumns.push(name);
     }
     if (isSameLayout && cellSources.every((source) => typeof source === "number")) return;
-    const after = {
-      key,
-      text: keyTextOf(key, row),
-      since: scanNumber,
-      cells: createCells(cellSources, cells),
-      kept: storesValues ? json : null,
-    };
+    const after = versionOf(key, row, json, createCells(cellSources, cells));
     if (newValues.size + uncheckedColumns.length > 0)
       table.recordChange({
         key,
@@ -183,26 +176,11 @@ export async function compareTable(
     }
     for (const { key, text: json } of hashed.repeatedKeyTexts) {
       const row: Row = JSON.parse(json);
-      if (isSortedByOldKey)
-        table.recordChange({
-          key,
-          text: keyTextOf(key, row),
-          storedRow: undefined,
-          newValues: valuesOf(row),
-          newKey: newKeyOf(row),
-          foundBy: "scan",
-        });
+      if (isSortedByOldKey) recordAdded(key, row, "scan");
       else table.recordRepeatedKey(keyTextOf(key, row));
     }
     for (const storedRow of hashed.removedKeys.map(rowWriter.get) as RowVersion[]) {
-      table.recordChange({
-        key: storedRow.key,
-        text: storedRow.text,
-        storedRow,
-        newValues: undefined,
-        foundBy: rowChangeSource,
-      });
-      rowWriter.replace(storedRow, undefined);
+      removeRow(table, storedRow, rowChangeSource);
       hasAddedOrRemoved = true;
     }
     for (const { key, text } of hashed.unchangedLines) rowWriter.storeValues(key, text);

@@ -42,7 +42,7 @@ test("a copy is found although all of its first rows are forged", async (t) => {
 });
 
 test("a copy of a column that no rule covers lists no row", async (t) => {
-  const { scan } = await begin(t, ["fixed:note"]);
+  const { scan } = await begin(t, ["fixed:note", "no-delete"]);
   await scan(copy());
   assert.deepEqual((await scan(drop)).changes, []);
 });

@@ -4,10 +4,9 @@
  */
 import { hasNameOrAlias, type KnownColumn } from "../catalogue/known-catalogue.ts";
 import type { TableLayout } from "../catalogue/table-layout.ts";
-import type { GuardRule } from "../guard-settings.ts";
+import { coversWholeRows, type GuardRule } from "../guard-settings.ts";
 import type { Row } from "../sources/snapshot.ts";
-import { createValueComparer } from "./compare-cell.ts";
-import { pairWithStoredRows, type RowReader, sampleColumns } from "./match-columns.ts";
+import { createShareCounter, pairWithStoredRows, type RowReader, sampleColumns } from "./match-columns.ts";
 import type { ScanStep, StoredTableInfo } from "./table-step.ts";
 
 /** The share of equal values that makes a copy. Flags and codes need more, since they often agree by chance. */
@@ -27,7 +26,7 @@ export async function markCopies(
   const isLost = ({ name, contentOf }: KnownColumn): boolean =>
     contentOf === undefined && !names.includes(name) && !stored.table.key.includes(name);
   const isCovered = (column: KnownColumn): boolean =>
-    rules.some((rule) => rule.kind !== "fixed" || hasNameOrAlias(column, rule.column));
+    rules.some((rule) => coversWholeRows(rule) || ("column" in rule && hasNameOrAlias(column, rule.column)));
   const originals = [...stored.columns.entries()].filter(([, column]) => isLost(column) && isCovered(column));
   const candidates = [...layout.columns.entries()].flatMap(([index, column]) =>
     column.contentOf !== undefined || column.isUncertain || layout.key.includes(column.name) ? [] : { column, index },
@@ -46,7 +45,7 @@ export async function markCopies(
     }),
   );
   const sample = pairWithStoredRows(step, layout, stored, [], [...new Set([...rows, ...spreadRows])]);
-  const compareValue = createValueComparer(step.dialect);
+  const shareOfSame = createShareCounter(step, stored);
   const columns = [...layout.columns];
   for (const { column, index, distinctValues } of sampledColumns) {
     // Nulls, and a default that every row has, are equal in unrelated columns too.
@@ -54,13 +53,9 @@ export async function markCopies(
     const filledRows = sample.filter(({ row }) => row[index] !== null);
     const isVaried = new Set(filledRows.map(({ row }) => row[index])).size > filledRows.length / 2;
     let bestShare = isVaried ? minShare : minShareOfRepeatedValues;
-    for (const [originalIndex, type] of originals) {
+    for (const [originalIndex] of originals) {
       if (originalIndex === column.storedIndex) continue;
-      const share =
-        filledRows.filter(
-          ({ row, storedRow: { cells } }) =>
-            compareValue({ cells, index: originalIndex, type }, row[index] ?? null, column) === "same",
-        ).length / Math.max(1, filledRows.length);
+      const share = shareOfSame(filledRows, { column, index }, originalIndex);
       if (share <= bestShare) continue;
       bestShare = share;
       columns[index] = { ...column, originalIndex };

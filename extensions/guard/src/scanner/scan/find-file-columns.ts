@@ -5,13 +5,8 @@ import type { Row } from "../sources/snapshot.ts";
 const fileNamePattern = /^(?!https?:).{1,500}\.(tiff?|pdf|jpe?g|jp2|png|gif|bmp|heic|docx?|rtf|mp[34]|mov|avi|wav)$/i;
 const sampleSize = 100;
 
-export interface FileColumnFinder {
-  add(row: Row): void;
-  /** The columns in which most values are names of files. */
-  list(): string[];
-}
-
-export function createFileColumnFinder({ sourceTable }: TableLayout): FileColumnFinder {
+/** `list` returns the columns in which most values are names of files. */
+export function createFileColumnFinder({ sourceTable }: TableLayout): { add(row: Row): void; list(): string[] } {
   const samples = sourceTable.columns.map(({ name }, index) => ({ name, index, values: 0, fileNames: 0 }));
   return {
     add(row) {

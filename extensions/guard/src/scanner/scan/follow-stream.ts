@@ -5,11 +5,10 @@
 import { type GuardedColumn, successorIndexesOf } from "../catalogue/table-layout.ts";
 import type { Row } from "../sources/snapshot.ts";
 import { type CellSource, createCells, formatRowKey, isCellKnown, matchesCellHash } from "../state/cells.ts";
-import type { RowVersion } from "../state/table-writer.ts";
 import type { Tuple } from "../stream/pgoutput.ts";
 import type { ChangeMessage } from "../stream/replication-slot.ts";
 import type { RowKeying } from "./spill-table.ts";
-import type { ScanStep, StoredTableInfo, TableStep } from "./table-step.ts";
+import { removeRow, type ScanStep, type StoredTableInfo, type TableStep } from "./table-step.ts";
 
 export interface FollowedTable {
   readonly table: TableStep & { readonly storedTable: StoredTableInfo };
@@ -49,11 +48,6 @@ function mapColumns({ table: { layout, storedTable } }: FollowedTable, names: re
     const tupleIndex = names.indexOf(storedNames[storedIndex] as string);
     return { column, tupleIndex: tupleIndex >= 0 || column === undefined ? tupleIndex : names.indexOf(column.name) };
   });
-}
-
-function removeRow(table: TableStep, storedRow: RowVersion, xid: number): void {
-  table.recordChange({ key: storedRow.key, text: storedRow.text, storedRow, newValues: undefined, foundBy: xid });
-  table.rowWriter.replace(storedRow, undefined);
 }
 
 /** The row's key as text. Undefined if the stream did not send all of it. */

@@ -89,30 +89,24 @@ function hashNewBucket(bucket: Bucket): NewRows {
   const append = createPacker(rows);
   const leaves: Subtree[] = [];
   const keyTexts: string[] = [];
-  const keptValues: string[] = [];
-  const repeatedKeys: string[] = [];
+  const valueJsons: string[] = [];
+  const repeatedKeyTexts: string[] = [];
   for (const { key, text } of readLines(lines, spans)) {
     const values: string[] = JSON.parse(text);
     const readableKey = isKeyless
       ? formatKeylessRowName(key)
       : formatRowKey(keyIndexes.map((index) => values[index] as string));
     if (key === leaves.at(-1)?.key) {
-      repeatedKeys.push(readableKey);
+      repeatedKeyTexts.push(readableKey);
       continue;
     }
     const cells = append(key);
     fillCells(cells, values);
     keyTexts.push(readableKey);
-    if (keepsValues) keptValues.push(text);
+    if (keepsValues) valueJsons.push(text);
     leaves.push(leafOf({ key, cells }));
   }
-  return {
-    rows,
-    keyTexts,
-    valueJsons: keptValues,
-    repeatedKeyTexts: repeatedKeys,
-    bucketHash: count === 0 ? undefined : hashSubtrees(leaves),
-  };
+  return { rows, keyTexts, valueJsons, repeatedKeyTexts, bucketHash: count === 0 ? undefined : hashSubtrees(leaves) };
 }
 
 function compareBucket(bucket: Bucket, packed: PackedRows): ComparedRows {

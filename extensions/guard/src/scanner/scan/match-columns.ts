@@ -61,18 +61,14 @@ export async function matchColumnsByValues(
 
   const { rows, sampledColumns: newColumns } = await sampleColumns(candidates, readRows);
   const sample = pairWithStoredRows(step, layout, stored, newColumns, rows);
-  const compareValue = createValueComparer(step.dialect);
-  const pairs = newColumns.flatMap(({ column, index, distinctValues }) =>
+  const shareOfSame = createShareCounter(step, stored);
+  const pairs = newColumns.flatMap((sampled) =>
     lostIndexes.map((storedIndex) => {
+      const { column, distinctValues } = sampled;
       const type = stored.columns[storedIndex] as KnownColumn;
-      const shareOfSame = (sampledRows: readonly SampledRow[]): number =>
-        sampledRows.filter(
-          ({ row, storedRow: { cells } }) =>
-            compareValue({ cells, index: storedIndex, type }, row[index] ?? null, column) === "same",
-        ).length / Math.max(1, sampledRows.length);
       // Nulls, and a default that every row has, are equal in unrelated columns too.
-      const proof = distinctValues.size < 2 ? 0 : shareOfSame(sample.filter(({ row }) => row[index] !== null));
-      const likeness = shareOfSame(sample);
+      const proof = distinctValues.size < 2 ? 0 : shareOfSame(withValues(sample, sampled), sampled, storedIndex);
+      const likeness = shareOfSame(sample, sampled, storedIndex);
       const isInPlace = column.storedIndex === storedIndex && (!isEmpty(distinctValues) || type.type === column.type);
       // An empty column resembles every column that was mostly empty, even more than the true successor does.
       const isEmptied = isEmpty(distinctValues) && likeness < 1;
@@ -117,31 +113,38 @@ export async function hasStoredValues(
   );
   const { rows, sampledColumns } = await sampleColumns(candidates, readRows);
   const sample = pairWithStoredRows(step, layout, stored, candidates, rows);
-  const compareValue = createValueComparer(step.dialect);
+  const shareOfSame = createShareCounter(step, stored);
   const storedColumns = [...stored.columns.entries()].filter(([, { contentOf }]) => contentOf === undefined);
   let foundCount = 0;
   let hasProof = false;
   for (const [storedIndex, type] of storedColumns) {
-    const isFoundIn = ({ column, index }: IndexedColumn, sampledRows: readonly SampledRow[]): boolean =>
-      sampledRows.filter(
-        ({ row, storedRow: { cells } }) =>
-          compareValue({ cells, index: storedIndex, type }, row[index] ?? null, column) === "same",
-      ).length >
-      sampledRows.length / 2;
-    const successors = sampledColumns.filter((sampled) => isFoundIn(sampled, sample));
+    const successors = sampledColumns.filter((sampled) => shareOfSame(sample, sampled, storedIndex) > 0.5);
     if (successors.length > 0) foundCount++;
     if (!stored.table.keyless && stored.table.key.includes(type.name)) continue;
     hasProof ||= successors.some(
       (sampled) =>
-        sampled.distinctValues.size > 1 &&
-        isFoundIn(
-          sampled,
-          sample.filter(({ row }) => row[sampled.index] !== null),
-        ),
+        sampled.distinctValues.size > 1 && shareOfSame(withValues(sample, sampled), sampled, storedIndex) > 0.5,
     );
   }
   return hasProof && foundCount > storedColumns.length / 2;
 }
+
+/** Returns a function that gives the share of rows in which a column has the value of a stored column. */
+export function createShareCounter(
+  { dialect }: ScanStep,
+  stored: StoredTableInfo,
+): (rows: readonly SampledRow[], sampled: IndexedColumn, storedIndex: number) => number {
+  const compareValue = createValueComparer(dialect);
+  return (rows, { column, index }, storedIndex) => {
+    const type = stored.columns[storedIndex] as KnownColumn;
+    const isSame = ({ row, storedRow: { cells } }: SampledRow): boolean =>
+      compareValue({ cells, index: storedIndex, type }, row[index] ?? null, column) === "same";
+    return rows.filter(isSame).length / Math.max(1, rows.length);
+  };
+}
+
+const withValues = (rows: readonly SampledRow[], { index }: IndexedColumn): SampledRow[] =>
+  rows.filter(({ row }) => row[index] !== null);
 
 /** Reads the first rows, and further ones until each of the columns has enough values. */
 export async function sampleColumns(

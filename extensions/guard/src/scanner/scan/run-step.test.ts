@@ -9,7 +9,6 @@ import { createSqliteScanner } from "../../../test-kit/sqlite-scanner.ts";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import type { Drivers } from "../sources/open-snapshot.ts";
 import { readLastScan, readLastScanNumber } from "../state/stored-scans.ts";
-import { readTableFaults } from "../state/table-faults.ts";
 import { openVoucherInbox } from "../vouch/voucher-inbox.ts";
 import { runStep } from "./run-step.ts";
 
@@ -122,10 +121,10 @@ test("why a table could not be read stays with the guard, until it can be read",
   const { scan, state } = createSqliteScanner(t);
   const outcome = await scan("CREATE VIEW deeds AS SELECT json_extract('{}', 'Mallory') AS id");
   assert.deepEqual(outcome.alarms, ["table-unreadable deeds"]);
-  assert.match(readTableFaults(state).get("deeds") ?? "", /Mallory/);
+  assert.match(new Map(state.read<[string, string][]>("faults")).get("deeds") ?? "", /Mallory/);
   assert.doesNotMatch(JSON.stringify(outcome.scan.texts), /Mallory/);
   await scan(`DROP VIEW deeds; ${createDeeds}`);
-  assert.equal(readTableFaults(state).size, 0);
+  assert.equal(new Map(state.read<[string, string][]>("faults")).size, 0);
 });
 
 test("a scan that cannot be signed stores nothing and uses no voucher, so the next one finds the same", async (t) => {

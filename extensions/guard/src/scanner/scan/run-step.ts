@@ -14,7 +14,6 @@ import { createKeyHasher } from "../state/cells.ts";
 import { createChangeWriter } from "../state/change-list.ts";
 import { type GuardState, setJournalMode } from "../state/guard-state.ts";
 import { type StoredScan, storeScan } from "../state/stored-scans.ts";
-import { storeTableFaults } from "../state/table-faults.ts";
 import { pruneUncheckedCells } from "../state/unchecked-cells.ts";
 import { openReplicationStream, type StreamPosition } from "../stream/replication-slot.ts";
 import { openVoucherMatcher } from "../vouch/voucher-matcher.ts";
@@ -146,12 +145,13 @@ export async function runStep(
       report: hashDocument(texts.report),
     });
     storeScan(state, step.scanNumber, { ...texts, document }, await signScanHash(hashDocument(document)));
-    if (kind === "scan") storeTableFaults(state, faults);
+    // The source's messages may quote a row, so they stay out of the report. Nothing is decided by them.
+    if (kind === "scan") state.write("faults", [...faults]);
   }
   state.write("place", streamRead?.position);
   state.db.exec("COMMIT");
   setJournalMode(state, "WAL");
   matcher?.deleteUsed(snapshot.time);
-  // A failure is harmless: the next step skips the transactions already applied, and advances the slot.
+  // After a failure, the next step skips the transactions already applied.
   if (streamRead !== undefined) await stream?.advance(streamRead.position).catch(() => {}); // harmless: tried again
 }

@@ -52,8 +52,8 @@ export function createSpilledRows(
   const nullKeys: string[] = [];
   function add(row: Row): void {
     const values = keyValuesOf(keying, row);
-    if (keying.isKeyless) sorter.add(toNumberedKey(keyOf(JSON.stringify(values))), JSON.stringify(row));
-    else if (!values.includes(null)) sorter.add(keyOf(formatRowKey(values as string[])), JSON.stringify(row));
+    if (keying.isKeyless || !values.includes(null))
+      sorter.add(hashRowKey(values, keying.isKeyless, keyOf), JSON.stringify(row));
     else if (nullKeys.length < maxRepeatedKeys) nullKeys.push(JSON.stringify(values.length === 1 ? null : values));
   }
   return { sorter, keying, nullKeys, add };

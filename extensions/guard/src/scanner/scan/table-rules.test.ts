@@ -37,7 +37,7 @@ for (const [rules, isAppendOnly] of [
   [["closed:sealed", "append-only"], true],
 ] as const)
   test(`a table with the rules [${rules}] ${isAppendOnly ? "may only grow" : "need not only grow"}`, () => {
-    assert.equal(rulesOf(parseRules(...rules), layout, layout.columns, undefined).isAppendOnly, isAppendOnly);
+    assert.equal(rulesOf(parseRules(...rules), layout, layout.columns, undefined).has("append-only"), isAppendOnly);
   });
 
 test("each fixed rule fixes its column, under its present name, and the content that the column names", () => {

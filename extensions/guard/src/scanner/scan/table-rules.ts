@@ -7,8 +7,7 @@ import { contentPlaceholders, isTableFault, type Snapshot } from "../sources/sna
 import { isCellKnown, matchesCellHash } from "../state/cells.ts";
 
 export interface TableRules {
-  readonly isAppendOnly: boolean;
-  readonly forbidsRemoval: boolean;
+  has(kind: GuardRule["kind"]): boolean;
   /** The names of the columns that may never change. A file or large object counts with the column that names it. */
   readonly fixedColumns: ReadonlySet<string>;
   /** @param cells of a stored row */
@@ -42,17 +41,16 @@ export function rulesOf(
     );
     return columnIndexes.map((columnIndex) => ({ columnIndex, texts }));
   });
-  const hasRule = (kind: GuardRule["kind"]): boolean => rules.some((rule) => rule.kind === kind);
+  const has = (kind: GuardRule["kind"]): boolean => rules.some((rule) => rule.kind === kind);
   const fixedFiles = columns.filter(
-    ({ contentOf, storedIndex }) => hasRule("fixed-files") && contentOf !== undefined && storedIndex >= 0,
+    ({ contentOf, storedIndex }) => has("fixed-files") && contentOf !== undefined && storedIndex >= 0,
   );
   const hasFile = (cells: Buffer, index: number): boolean =>
     isCellKnown(cells, index) &&
     ![null, contentPlaceholders.missing].some((text) => matchesCellHash(cells, index, text));
 
   return {
-    isAppendOnly: hasRule("append-only"),
-    forbidsRemoval: hasRule("no-delete"),
+    has,
     fixedColumns,
     isFixed: (column, cells) =>
       fixedColumns.has(column) ||

@@ -197,13 +197,10 @@ export function createTableRun(
         if (names.length > 0) step.notices.push(createFinding(reason, name, names));
       for (const [column, count] of unreadableCounts)
         step.notices.push({ ...createFinding("content-unreadable", name, [column]), rows: count });
-      const baseDescription = {
+      const description = {
         name,
         key,
         columns: columns.map((column) => ({ name: column.name, type: column.type })),
-      };
-      const description = {
-        ...baseDescription,
         ...(isKeyless && { keyless: true as const }),
         ...table.rowWriter.finish(),
       };

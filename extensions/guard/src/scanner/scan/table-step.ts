@@ -97,9 +97,7 @@ export function createTableStep(
   const columnsByName = new Map(layout.columns.map((column) => [column.name, column]));
   const storedNames = oldColumns.map((column) => column.name);
   const reinsertions = createReinsertionCheck({
-    state,
-    scanNumber,
-    dialect,
+    ...step,
     layout,
     rowWriter,
     keyColumns,
@@ -172,7 +170,7 @@ export function createTableStep(
     const columns = newValues === undefined ? storedNames : [...newValues.keys()];
     const reinsertion = kind === "added" && newValues ? reinsertions.check(text, newValues) : undefined;
     const isBrokenByReason: Record<string, boolean> = {
-      "append-only": (rules.isAppendOnly && kind !== "added") || (rules.forbidsRemoval && kind === "removed"),
+      "append-only": (rules.has("append-only") && kind !== "added") || (rules.has("no-delete") && kind === "removed"),
       fixed:
         storedRow && newValues
           ? columns.some((column) => rules.isFixed(column, storedRow.cells))
@@ -212,4 +210,9 @@ export function createTableStep(
       if (matcher !== undefined && layout.isKeyless) step.notices.push(createFinding("table-keyless", name));
     },
   };
+}
+
+export function removeRow(table: TableStep, storedRow: RowVersion, foundBy: RowChange["foundBy"]): void {
+  table.recordChange({ key: storedRow.key, text: storedRow.text, storedRow, newValues: undefined, foundBy });
+  table.rowWriter.replace(storedRow, undefined);
 }

@@ -3,6 +3,7 @@ import { readdirSync, statSync } from "node:fs";
 import { join, parse } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { type GuardSettings, usageError } from "../guard-settings.ts";
+import { createMemoryReaders } from "./row-batches.ts";
 import {
   type ChooseRelations,
   createFaultyTable,
@@ -92,28 +93,18 @@ export async function openExport(
     if (readModifiedTime(file) !== modifiedAt) throw unreadableSourceError(`${file} is still being written.`);
     time = Math.min(time, modifiedAt);
   }
-  function select(table: string, columns: readonly string[]): Row[] {
-    const { columnNames: allNames, rows } = tablesByName.get(table) as LoadedTable;
+  function select({ name }: SourceTable, columns: readonly string[]): Row[] {
+    const { columnNames: allNames, rows } = tablesByName.get(name) as LoadedTable;
     const indexes = columns.map((column) => allNames.indexOf(column));
     return rows.map((row) => indexes.map((index) => row[index] ?? null));
   }
-  const readAllRows = ({ name, columns }: SourceTable): Row[] =>
-    select(
-      name,
-      columns.map((column) => column.name),
-    );
   return {
     time: Math.floor(time),
     tables,
     definitions: [],
-    async *readRows(table, batchSize) {
-      const rows = readAllRows(table);
-      for (let index = 0; index < rows.length; index += batchSize) yield rows.slice(index, index + batchSize);
-    },
-    findRows: async (table) => readAllRows(table),
-    countRows: async ({ name }) => (tablesByName.get(name) as LoadedTable).rows.length,
-    countMatchingValues: async ({ name }, column, text) => [
-      { text, rowCount: select(name, [column]).filter(([value]) => value === text).length },
+    ...createMemoryReaders(select),
+    countMatchingValues: async (table, column, text) => [
+      { text, rowCount: select(table, [column]).filter(([value]) => value === text).length },
     ],
     close: async () => tablesByName.clear(),
   };

@@ -25,6 +25,9 @@ export interface Drivers extends ExportReader {
 
 type SourceSettings = Pick<GuardSettings, "source" | "passwordFile" | "encoding" | "tables" | "all">;
 
+export const sourceForms =
+  "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE";
+
 const fileSourcePattern = /^(sqlite|access|csv|xlsx):(.+)$/s;
 const mysqlUrlPattern = /^(mysql|mariadb):\/\//;
 
@@ -49,10 +52,7 @@ export function parseSource(input: string): string {
   if (path !== undefined) return `${kind}:${resolve(path)}`;
   const url =
     isPostgres(text) || mysqlUrlPattern.test(text) || text.startsWith("sqlserver://") ? URL.parse(text) : null;
-  if (url === null) {
-    const serverForms = "postgres://USER@HOST/DATABASE, the same with mysql://, mariadb:// or sqlserver://";
-    throw usageError(`--source takes ${serverForms}, sqlite:FILE, access:FILE, csv:FILE, csv:FOLDER or xlsx:FILE.`);
-  }
+  if (url === null) throw usageError(`--source takes ${sourceForms}.`);
   if (url.password === "" && !url.searchParams.has("password")) return text;
   const hint = "Put it into a file and use --password-file, or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD.";
   throw usageError(`--source has a password, which everybody on this machine can see among the arguments. ${hint}`);

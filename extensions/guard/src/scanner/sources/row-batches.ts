@@ -1,5 +1,5 @@
 /** What drivers do with rows that they have read themselves. */
-import { maxBatchChars, type Row, rowLengthOf, type ValueCount } from "./snapshot.ts";
+import { maxBatchChars, type Row, rowLengthOf, type Snapshot, type SourceTable, type ValueCount } from "./snapshot.ts";
 
 /** Returns a function that takes a row, and gives a batch once it is full. Without a row it gives the rest. */
 export function createBatcher(batchSize: number): (row?: Row) => Row[] | undefined {
@@ -28,4 +28,22 @@ export async function countMatches(rows: Iterable<Row> | AsyncIterable<Row>): Pr
   const counts = new Map<string, number>();
   for await (const [text] of rows) if (text != null) counts.set(text, (counts.get(text) ?? 0) + 1);
   return [...counts].map(([text, count]) => ({ text, rowCount: count }));
+}
+
+/** The readers of a source that is in memory. @param select returns these columns of all rows */
+export function createMemoryReaders(
+  select: (table: SourceTable, columns: readonly string[]) => Row[],
+): Pick<Snapshot, "readRows" | "findRows" | "countRows"> {
+  const selectAll = (table: SourceTable): Row[] =>
+    select(
+      table,
+      table.columns.map(({ name }) => name),
+    );
+  return {
+    async *readRows(table, batchSize) {
+      yield* batchesOf(selectAll(table), batchSize);
+    },
+    findRows: async (table) => selectAll(table),
+    countRows: async (table, column) => select(table, column ? [column] : []).filter(([text]) => text !== null).length,
+  };
 }

@@ -71,6 +71,14 @@ export interface SourceTable extends Relation {
   readonly fault?: AttestryError | undefined;
 }
 
+/** A server's catalogue, which was read for all tables at once. */
+export interface ServerCatalogue<Table extends SourceTable = SourceTable> {
+  readonly relations: readonly Relation[];
+  describe(relation: Relation): Table;
+  /** As `Snapshot.definitions`. */
+  relatedDefinitions(tables: readonly SourceTable[]): Definition[];
+}
+
 /**
  * All tables at one moment. A method's `table` is a copy of one of `tables`, with the columns to return and the key that
  * the guard uses. A method that fails for that table alone throws `createTableFault`, and the snapshot stays usable.

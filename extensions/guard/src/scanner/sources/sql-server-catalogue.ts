@@ -8,17 +8,10 @@ import {
   qualifiedNameOf,
   type Relation,
   type Row,
-  type SourceTable,
+  type ServerCatalogue,
 } from "./snapshot.ts";
 
 export type SqlServerQuery = (text: string, ...values: string[]) => Promise<Row[]>;
-
-export interface SqlServerCatalogue {
-  readonly relations: readonly Relation[];
-  describe(relation: Relation): SourceTable;
-  /** The views and synonyms that show these tables, and the functions and procedures that definitions name. */
-  relatedDefinitions(tables: readonly SourceTable[]): Definition[];
-}
 
 /** Each statement's first column is an object's id, and each value is a text. */
 const toTextSql = (value: string): string => `CONVERT(nvarchar(20), ${value})`;
@@ -47,7 +40,7 @@ const statements = {
 };
 
 /** @throws USAGE */
-export async function readSqlServerCatalogue(query: SqlServerQuery): Promise<SqlServerCatalogue> {
+export async function readSqlServerCatalogue(query: SqlServerQuery): Promise<ServerCatalogue> {
   const hasPermission = async (permission: string): Promise<boolean> =>
     (
       await query(`SELECT ${toTextSql("HAS_PERMS_BY_NAME(QUOTENAME(DB_NAME()), 'DATABASE', @1)")}`, permission)

@@ -29,8 +29,7 @@ export async function openSqlServer(
   chooseRelations: ChooseRelations,
 ): Promise<Snapshot> {
   const session = await connect().catch(throwTranslated);
-  const query: SqlServerQuery = async (text, ...values) =>
-    (await session.run(text, values).catch(throwTranslated)).rows as Row[];
+  const query = createQuery(session);
   try {
     // The broker's id stays through a backup and a failover, as the objects' ids do, and is new in an imported copy.
     const [[state, broker] = []] = await query(
@@ -67,7 +66,7 @@ export async function openSqlServer(
         }
       },
       findRows(table, key) {
-        const columns = table.key.map((name) => table.columns.find((column) => column.name === name) as Column);
+        const columns = table.key.map((name) => columnOf(table, name));
         const conditions = columns.map(
           (column, index) => `${quoteIdentifier(column.name)} = ${fromTextSql(column, `@${index + 1}`)}`,
         );
@@ -80,7 +79,7 @@ export async function openSqlServer(
         );
       },
       async countMatchingValues(table, name, value) {
-        const column = table.columns.find((candidate) => candidate.name === name) as Column;
+        const column = columnOf(table, name);
         const text = `${toTextSql(column)} COLLATE Latin1_General_BIN2`;
         const where = `WHERE ${equalsParameterSql(column)} GROUP BY ${text}, DATALENGTH(${quoteIdentifier(name)})`;
         const counts = await query(
@@ -90,7 +89,7 @@ export async function openSqlServer(
         return counts.map(([matchedText, rows]) => ({ text: matchedText as string, rowCount: Number(rows) }));
       },
       async readEquality(table, name) {
-        const column = table.columns.find((candidate) => candidate.name === name) as Column;
+        const column = columnOf(table, name);
         return /^(n?(var)?char|datetimeoffset)\(/.test(column.type) ? createLabeler(connect, table, name) : undefined;
       },
       close: async () => session.close(),
@@ -101,12 +100,18 @@ export async function openSqlServer(
   }
 }
 
+const columnOf = ({ columns }: SourceTable, name: string): Column =>
+  columns.find((column) => column.name === name) as Column;
+
+function createQuery(session: SqlServerSession): SqlServerQuery {
+  return async (text, ...values) => (await session.run(text, values).catch(throwTranslated)).rows as Row[];
+}
+
 /** For a column of text, which is compared by its collation, or of times with offsets. */
 function createLabeler(connect: () => Promise<SqlServerSession>, table: SourceTable, column: string): ValueLabeler {
   return async (texts) => {
     const session = await connect().catch(throwTranslated);
-    const query: SqlServerQuery = async (text, ...values) =>
-      (await session.run(text, values).catch(throwTranslated)).rows as Row[];
+    const query = createQuery(session);
     try {
       const [[collation] = []] = await query(
         "SELECT collation_name FROM sys.columns WHERE object_id = @1 AND name = @2",

@@ -63,19 +63,8 @@ export function readScan({ db }: GuardState, number: number): StoredScan {
     const isIntact =
       scan.report === hashDocument(texts.report) && scan.tables.join() === texts.tables.map(hashDocument).join();
     if (isIntact && scan.number === number && encodeHex(digest) === hash) {
-      const parsedDocuments = {
-        report: parseScanReport(texts.report),
-        tables: texts.tables.map(parseTableDescription),
-      };
-      return {
-        ...scan,
-        ...parsedDocuments,
-        hash,
-        texts,
-        statement: row.statement,
-        issuer,
-        entry: row.entry ?? undefined,
-      };
+      const documents = { report: parseScanReport(texts.report), tables: texts.tables.map(parseTableDescription) };
+      return { ...scan, ...documents, hash, texts, statement: row.statement, issuer, entry: row.entry ?? undefined };
     }
   } catch (error) {
     if (!(isAttestryError(error) || error instanceof SyntaxError || error instanceof TypeError)) throw error;

@@ -139,14 +139,10 @@ export function createTableWriter(
   const prefixesWithoutValues = new Set<string>();
 
   function readPacked(prefix: string): PackedRows {
-    const aggregate = statements.selectPacked.get({ tbl: storedTableId, prefix }) as Record<
-      "kept" | "length" | "count" | "formed",
-      number
-    >;
-    const { bytes, length: cellBytesPerRow } = {
-      bytes: Reflect.get(aggregate, "bytes") ?? new Uint8Array(),
-      length: aggregate.length ?? 0,
-    };
+    type Aggregate = Record<"kept" | "length" | "count" | "formed", number> & Partial<Pick<PackedRows, "bytes">>;
+    const aggregate = statements.selectPacked.get({ tbl: storedTableId, prefix }) as Aggregate;
+    const bytes = aggregate.bytes ?? new Uint8Array();
+    const cellBytesPerRow = aggregate.length ?? 0;
     // Rows of different lengths could be joined into the bytes of the right ones.
     if (aggregate.formed !== aggregate.count || bytes.length !== aggregate.count * (keyHexLength + cellBytesPerRow))
       throw createMismatchError();

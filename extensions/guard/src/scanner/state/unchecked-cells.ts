@@ -87,6 +87,11 @@ export function openUncheckedCells(
     isChanged = true;
   }
 
+  function changeCell(sql: string, { key, column }: UncheckedCell): void {
+    beginChange();
+    prepare(`${sql} WHERE tbl = ? AND key = ? AND col = ?`).run(table, key, JSON.stringify(column));
+  }
+
   return {
     list(rowKey) {
       if (summary === undefined) return [];
@@ -112,18 +117,8 @@ export function openUncheckedCells(
         baseline?.cell ?? null,
       );
     },
-    remove({ key, column }) {
-      beginChange();
-      prepare("DELETE FROM unchecked WHERE tbl = ? AND key = ? AND col = ?").run(table, key, JSON.stringify(column));
-    },
-    dropBaseline({ key, column }) {
-      beginChange();
-      prepare("UPDATE unchecked SET type = NULL, cell = NULL WHERE tbl = ? AND key = ? AND col = ?").run(
-        table,
-        key,
-        JSON.stringify(column),
-      );
-    },
+    remove: (cell) => changeCell("DELETE FROM unchecked", cell),
+    dropBaseline: (cell) => changeCell("UPDATE unchecked SET type = NULL, cell = NULL", cell),
     summarize: () => (isChanged ? readSummary() : summary),
   };
 }

@@ -75,30 +75,21 @@ function slotNameOf({ name, secret }: GuardSettings): string {
   return `attestry_${name.replaceAll("-", "_")}_${hash("sha256", secret).slice(0, 8)}`;
 }
 
-function connect(settings: Parameters<typeof readAddressWithPassword>[0], drivers: Drivers): Promise<PostgresSession> {
-  return openSession(async () => drivers.postgres(readAddressWithPassword(settings)));
+type Address = Parameters<typeof readAddressWithPassword>[0];
+
+function connect(address: Address, drivers: Drivers): Promise<PostgresSession> {
+  return openSession(async () => drivers.postgres(readAddressWithPassword(address)));
 }
 
 /** Checks that the server can be followed without harm; creates nothing. @throws USAGE, which says how to fix it */
-export async function checkReplicationServer(
-  settings: Parameters<typeof readAddressWithPassword>[0],
-  drivers: Drivers,
-): Promise<void> {
-  const session = await connect(settings, drivers);
-  try {
-    await checkServerForSlot(session);
-  } finally {
-    await session.close();
-  }
+export async function checkReplicationServer(address: Address, drivers: Drivers): Promise<void> {
+  const session = await connect(address, drivers);
+  await checkServerForSlot(session).finally(session.close);
 }
 
 export async function dropSlot(settings: GuardSettings, drivers: Drivers): Promise<void> {
   const session = await connect(settings, drivers);
-  try {
-    await session.query(dropSlotQuery, [slotNameOf(settings)]);
-  } finally {
-    await session.close();
-  }
+  await session.query(dropSlotQuery, [slotNameOf(settings)]).finally(session.close);
 }
 
 const dropSlotQuery = "SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = $1";

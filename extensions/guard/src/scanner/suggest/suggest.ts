@@ -1,6 +1,7 @@
 /** Reads a guard's scans for proposals, and stores those that a person accepts. */
 import { hashDocument, type ScanFinding } from "@attestry/core/row";
-import { hasNameOrAlias, type KnownColumn, readCatalogue } from "../catalogue/known-catalogue.ts";
+import { createFinding } from "../catalogue/catalogue-differences.ts";
+import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "../catalogue/known-catalogue.ts";
 import { createNameResolver, findKnownTable } from "../catalogue/table-names.ts";
 import { type GuardRule, type GuardSettings, isIgnored, usageError } from "../guard-settings.ts";
 import { qualifiedNameOf } from "../sources/snapshot.ts";
@@ -44,9 +45,7 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
   /** The current name of a column, or of the column that refers to a content; none if it is now ignored. */
   function currentColumnNames(table: string, name: string): string[] {
     const knownTable = knownTables.get(table);
-    const column =
-      knownTable?.columns.find((candidate) => candidate.name === name) ??
-      knownTable?.columns.find((candidate) => hasNameOrAlias(candidate, name));
+    const column = findColumn(knownTable?.columns ?? [], name);
     if (column !== undefined) return [column.contentOf ?? column.name];
     const sourceName = settings.tables.find((candidate) => candidate.name === table)?.called ?? table;
     return isIgnored(settings.ignore, [table, sourceName, qualifiedNameOf(knownTable?.at ?? { name: table })], name)
@@ -107,11 +106,7 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
  */
 export function acceptProposals(
   state: GuardState,
-  {
-    names,
-    by: acceptedBy,
-    from,
-  }: { readonly names: readonly string[]; readonly by: string; readonly from: number | undefined },
+  { names, by, from }: { readonly names: readonly string[]; readonly by: string; readonly from: number | undefined },
 ): Promise<Proposal[]> {
   return withGuardLock(state.folder, async () => {
     const settings = state.settings();
@@ -132,9 +127,9 @@ export function acceptProposals(
     const findings = [...Map.groupBy(resolvedProposals, ({ kind, table }) => `${kind} ${table}`).values()].map(
       (group): ScanFinding => {
         const [{ kind, table }] = group as [Proposal];
-        const commonFields = { table, columns: group.flatMap(({ column }) => column ?? []), rows: 0 };
-        if (kind === "ignore") return { reason: "ignore-accepted", ...commonFields, detail: acceptedBy };
-        return { reason: "rule-accepted", ...commonFields, detail: `${kind}, accepted by ${acceptedBy}` };
+        const columns = group.flatMap(({ column }) => column ?? []);
+        if (kind === "ignore") return createFinding("ignore-accepted", table, columns, by);
+        return createFinding("rule-accepted", table, columns, `${kind}, accepted by ${by}`);
       },
     );
     const accepted = { after: readLastScanNumber(state), findings };

@@ -1,7 +1,7 @@
 /** An Access file (.mdb, .accdb) as a source. It is read into memory, without a lock. */
 import { readFile } from "node:fs/promises";
 import { AttestryError } from "@attestry/core";
-import { batchesOf, countMatches } from "../row-batches.ts";
+import { countMatches, createMemoryReaders } from "../row-batches.ts";
 import {
   type ChooseRelations,
   createFaultyTable,
@@ -86,11 +86,6 @@ export async function openAccess(
     }
   }
 
-  const readAllRows = (table: SourceTable): Row[] =>
-    readRows(
-      table,
-      table.columns.map(({ name }) => name),
-    );
   const relations = [...tableEntries.values()].map(({ Name, Type }) => ({
     name: Name,
     isView: Type !== localTableType,
@@ -100,12 +95,7 @@ export async function openAccess(
     time,
     tables: chooseRelations(relations).map(describeTable),
     definitions,
-    async *readRows(table, batchSize) {
-      yield* batchesOf(readAllRows(table), batchSize);
-    },
-    findRows: async (table) => readAllRows(table),
-    countRows: async (table, column) =>
-      readRows(table, column ? [column] : []).filter(([text]) => text !== null).length,
+    ...createMemoryReaders(readRows),
     async countMatchingValues(table, column, value) {
       const type = types.get(table.name)?.get(column) as AccessType;
       const expected = toComparable(type, value);

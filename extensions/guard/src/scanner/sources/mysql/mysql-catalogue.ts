@@ -3,7 +3,7 @@
  * only what it has some grant on, and shows tables' ids to none that may only read.
  */
 import { indexMentions } from "../mentions.ts";
-import type { Definition, Relation, SourceColumn, SourceTable } from "../snapshot.ts";
+import type { Definition, ServerCatalogue, SourceColumn, SourceTable } from "../snapshot.ts";
 import type { MysqlQuery } from "./mysql-session.ts";
 import type { MysqlColumn } from "./mysql-values.ts";
 
@@ -15,14 +15,7 @@ export interface MysqlTable extends SourceTable {
   readonly collations: ReadonlyMap<string, string | null>;
 }
 
-export interface MysqlCatalogue {
-  readonly relations: readonly Relation[];
-  describe(relation: Relation): MysqlTable;
-  /** The views that show these tables, and the routines that they or the tables' definitions name. */
-  relatedDefinitions(tables: readonly SourceTable[]): Definition[];
-}
-
-export async function readMysqlCatalogue(query: MysqlQuery): Promise<MysqlCatalogue> {
+export async function readMysqlCatalogue(query: MysqlQuery): Promise<ServerCatalogue<MysqlTable>> {
   /** The rows of one of the catalogue's tables, by the value of the first column. */
   async function readSchemaTable<T extends string>(
     tableName: string,
