@@ -155,10 +155,10 @@ function AcknowledgeForm({ words, alarms, acknowledge, onDone }: AcknowledgeForm
   const formatCount = useNumberFormat();
   const ids = alarms.map(({ id }) => id);
   const labels = words.acknowledge;
-  // Planned work is preselected, or else a batch, so that a hasty click does not acknowledge a forgery.
+  // Planned work is preselected, or else a batch of updates, so that a hasty click acknowledges no forgery.
   const preselected =
     alarms.find((alarm) => topicOfAlarm(alarm) === "migration") ??
-    alarms.find(({ findings: [first] }) => first?.kind !== undefined && groupTierOf(first) === 2);
+    alarms.find(({ findings: [first] }) => first?.kind === "changed" && groupTierOf(first) === 2);
   const draft = useDraft(`alarms ${ids}`);
   const [selectedId, setSelectedId] = useDraftState(draft, "selectedId", String(preselected?.id ?? ids[0]));
   const [reason, setReason] = useDraftState(draft, "reason", "");

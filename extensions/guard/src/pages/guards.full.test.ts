@@ -141,6 +141,10 @@ test("the proof of a row verifies without the notary, and shows its columns only
     await page?.locator(".file-drop input").first().setInputFiles(file);
     await page?.locator(".verdict").getByRole("heading", { name: title }).waitFor();
   }
+  await verdictOn(text, "Verified");
+  assert.match(await page.locator(".verdict").innerText(), /only what the row held at the time of the scan/);
+  assert.equal(await page.getByRole("link", { name: "Certificate to print" }).count(), 0);
+  await page.getByRole("button", { name: "Start over" }).click();
   await verdictOn(text.replace("Ada", "Eve"), "Altered");
   assert.doesNotMatch(await page.locator("main").innerText(), /Eve/);
   await page.waitForFunction(() => navigator.serviceWorker.controller !== null);

@@ -39,7 +39,8 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
   const isOwnEntry = result.behindSteps === undefined; // a step's signer and certificate are not those of its paper
   // The PDF certificate is fetched by entry index, so it is offered only if the entry is in this notary's log. In
   // another log, or a rewritten one, that index would be a different entry.
-  const hasCertificate = caption === undefined && isInThisLog(result) && !isMirror;
+  // A row has none: the certificate would call its scan in force.
+  const hasCertificate = caption === undefined && isInThisLog(result) && !isMirror && result.row === undefined;
   const certificateHref =
     hasCertificate && isOwnEntry && report?.entry && `/v1/entries/${report.entry.index}/certificate.pdf`;
   const recordText = extract === undefined ? record : words.extract.of(...extract, result.registerTitle);
