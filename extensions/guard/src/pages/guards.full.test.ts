@@ -142,7 +142,7 @@ test("the proof of a row verifies without the notary, and shows its columns only
     await page?.locator(".verdict").getByRole("heading", { name: title }).waitFor();
   }
   await verdictOn(text, "Verified");
-  assert.match(await page.locator(".verdict").innerText(), /only what the row held at the time of the scan/);
+  assert.match(await page.locator(".verdict").innerText(), /only what the row held when scanned/);
   assert.equal(await page.getByRole("link", { name: "Certificate to print" }).count(), 0);
   await page.getByRole("button", { name: "Start over" }).click();
   await verdictOn(text.replace("Ada", "Eve"), "Altered");

@@ -29,7 +29,7 @@ export const words = {
     differingParts: "The recording differs from what was signed. The parts that differ are shown below.",
   },
   row: {
-    verified: "This shows only what the row held at the time of the scan. It may have been changed or deleted since.",
+    verified: "It shows only what the row held when scanned.",
     altered: "The row in this file does not match the guard’s scan. Do not rely on it.",
   },
   title: "Check a document",

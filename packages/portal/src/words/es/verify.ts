@@ -29,8 +29,7 @@ export const words: typeof en = {
     differingParts: "La grabación difiere de la que se firmó. Las partes distintas se muestran abajo.",
   },
   row: {
-    verified:
-      "Solo muestra lo que contenía la fila en el momento de la revisión. Puede haber cambiado o haberse eliminado.",
+    verified: "Solo muestra lo que contenía la fila en esa revisión.",
     altered: "La revisión del vigilante no tenía la fila como la muestra este archivo. No confíe en él.",
   },
   title: "Comprobar un documento",
