@@ -31,8 +31,14 @@ async function openSample(files: ExportFiles) {
   return { night, draft: withSample({ tables: [] }, night, meanings) };
 }
 
-async function guess(files: ExportFiles) {
-  const { night, draft } = await openSample(files);
+/** @param answer the column that a person chooses wherever the draft asks for a number or an id */
+async function guess(files: ExportFiles, answer = "") {
+  const { night, draft: guessed } = await openSample(files);
+  const tables = guessed.tables.map(({ layout, assignments }) => ({
+    layout,
+    assignments: assignments.map((each) => (each.value === "" ? { ...each, value: answer } : each)),
+  }));
+  const draft = { ...guessed, tables };
   const mapping = parseFeedMapping(toMapping(draft));
   return { draft, mapping, ...(await previewSample(mapping, night)) };
 }
@@ -40,12 +46,15 @@ async function guess(files: ExportFiles) {
 for (const separator of ["|", "^", "\t", ";", "~"])
   test(`tables without a header, separated by ${JSON.stringify(separator)}, with one image for each page`, async () => {
     const table = (...lines: string[]) => Buffer.from(lines.join("\r\n").replaceAll("|", separator), "latin1");
-    const { mapping, records, badRows } = await guess({
-      "night/01-05-2026-a-names.txt": table("10|PEÑA,ANA|D", "10|OAK,BEN|R", "101|ELM,EVE|D"),
-      "night/01-05-2026-docs.txt": table("10|01/02/1996|M|5.00|ELM LOT 1, BLK 2", "101|01/03/1996|D|0.00|"),
-      "night/read-me.txt": "Ask the help desk.",
-      ...Object.fromEntries(["10_1", "10_2", "10_10", "101_1"].map((page) => [`night/pages/${page}.tif`, ""])),
-    });
+    const { mapping, records, badRows } = await guess(
+      {
+        "night/01-05-2026-a-names.txt": table("10|PEÑA,ANA|D", "10|OAK,BEN|R", "101|ELM,EVE|D"),
+        "night/01-05-2026-docs.txt": table("10|01/02/1996|M|5.00|ELM LOT 1, BLK 2", "101|01/03/1996|D|0.00|"),
+        "night/read-me.txt": "Ask the help desk.",
+        ...Object.fromEntries(["10_1", "10_2", "10_10", "101_1"].map((page) => [`night/pages/${page}.tif`, ""])),
+      },
+      "{1}",
+    );
     assert.deepEqual(
       mapping.tables.map(({ file }) => file),
       ["*-docs.txt", "*-a-names.txt"],
@@ -62,6 +71,19 @@ for (const separator of ["|", "^", "\t", ";", "~"])
       { kind: "grantee", name: "OAK,BEN" },
     ]);
     assert.deepEqual(records[0]?.files, ["pages/10_1.tif", "pages/10_2.tif", "pages/10_10.tif"]);
+  });
+
+for (const [heading, number] of Object.entries({
+  InstrumentNumber: "{InstrumentNumber}",
+  INSTRUMENT_NO: "{INSTRUMENT_NO}",
+  docnum: "{docnum}",
+  Reference: "",
+}))
+  test(`beside a column of prices, the heading ${heading} ${number ? "is the number" : "leaves a question"}`, async () => {
+    const { draft } = await openSample({ "t.csv": `Consideration,${heading}\n150000.00,2026100\n151375.00,2026101` });
+    const keys = draft.tables[0]?.assignments.filter(({ meaning }) => meaning === "number" || meaning === "id");
+    assert.deepEqual(keys, [{ meaning: "number", value: number }]);
+    assert.deepEqual(listUnanswered(draft.tables, meanings), number ? [] : [{ table: 0, meaning: "number" }]);
   });
 
 test("a column of years comes before the number, and no text marks a correction until a person says so", async () => {
@@ -137,7 +159,7 @@ for (const { name, mapping, nights } of officeLayouts)
   });
 
 test("the dated tables of several nights are taken for the same tables", async () => {
-  const { mapping, badRows } = await guess(Object.assign({}, ...nightsOf("Hillsborough")));
+  const { mapping, badRows } = await guess(Object.assign({}, ...nightsOf("Hillsborough")), "{3}");
   assert.deepEqual(
     mapping.tables.map(({ file }) => file),
     ["D*id.29", "P*id.29"],

@@ -78,10 +78,9 @@ export function templateFor({ key, isDate }: Meaning, column: string): string {
   return /^(refers|cited-|book-|field (price|book)$)/.test(key) ? `{${column}|nonzero}` : `{${column}}`;
 }
 
+/** Only a heading can tell, since a column of prices looks like one of record numbers. */
 function findId(sample: TableSample): Column | undefined {
-  const columns = columnsOf(sample);
-  const isNumbered = (column: Column): boolean => mostly(column, (text) => /\d/.test(text) && !isDay(text));
-  return findNamed(columns, knownColumnNames["id"]) ?? columns.find((each) => isDistinct(each) && isNumbered(each));
+  return findNamed(columnsOf(sample), [...(knownColumnNames["id"] ?? []), ...(knownColumnNames["number"] ?? [])]);
 }
 
 /**
@@ -93,14 +92,14 @@ function findJoinColumn(columns: readonly Column[], first: TableSample): Column 
   const ids = new Set(id?.texts);
   const countShared = ({ texts }: Column): number => texts.filter((text) => ids.has(text)).length;
   const [best] = columns.filter((each) => countShared(each) > 0).sort((a, b) => countShared(b) - countShared(a));
-  return findNamed(columns, id && /\p{L}/u.test(id.name) ? [id.name] : []) ?? best;
+  return findNamed(columns, id && [id.name]) ?? best;
 }
 
 function guessKeys(sample: TableSample, columns: readonly Column[], { first }: GuessContext): Assignment[] {
   const join = first && findJoinColumn(columns, first);
   if (first !== undefined) return [{ meaning: "id", value: join === undefined ? "" : `{${join.name}}` }];
   const id = findId(sample);
-  const number = findNamed(columns, ["number", ...(knownColumnNames["number"] ?? [])]) ?? id;
+  const number = findNamed(columns, knownColumnNames["number"]) ?? id;
   if (number === undefined) return [{ meaning: "number", value: "" }];
   const year = findNamed(columns, ["year"]);
   if (year !== undefined) return [{ meaning: "number", value: `{${year.name}}-{${number.name}}` }];

@@ -5,7 +5,15 @@
  * be listed.
  */
 export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
-  number: ["crfn", "cfn", "instrument number", "document number", "state file number", "certificate number", "no"],
+  number: [
+    "number",
+    "crfn",
+    "cfn",
+    ...["instrument", "document", "doc", "state file", "certificate", "cert", "order"].flatMap((noun) =>
+      ["number", "num", "no"].map((word) => `${noun} ${word}`),
+    ),
+    "no",
+  ],
   id: ["document id", "doc id", "evidence id"],
   state: ["status"],
   correction: ["corrected", "amended"],
@@ -15,6 +23,8 @@ export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
   holder: ["owner", "owner name"],
   parcel: ["parcel id", "parcel number", "apn"],
   refers: ["reference by crfn"],
+  "entry grantor": ["direct name"],
+  "entry grantee": ["indirect name"],
   "entry parcel": ["parcel id", "parcel number", "apn", "folio"],
   "field kind": ["doc type", "document type", "instrument type", "type"],
   "field recorded": ["recorded filed", "record date", "recording date", "recorded on", "date recorded"],
@@ -62,8 +72,5 @@ export const knownCodes: Readonly<Record<string, readonly string[]>> = {
   male: ["m"],
 };
 
-export const toPlainName = (name: string): string =>
-  name
-    .toLowerCase()
-    .replaceAll(/[^\p{L}\p{N}]+/gu, " ")
-    .trim();
+/** Only letters and digits count, so that InstrumentNumber, INSTRUMENT_NUMBER and "Instrument number" are one name. */
+export const toPlainName = (name: string): string => name.toLowerCase().replaceAll(/[^\p{L}\p{N}]+/gu, "");
