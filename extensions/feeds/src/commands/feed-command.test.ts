@@ -30,7 +30,12 @@ test("the command sends exports, whose images verify, and shows and decides thei
   assert.equal(unchosen.code, 0);
   const settings = { target: "register", publishes: "proofs", sender: sender.id, mapping: browardMapping };
   writeFileSync(join(home, "feed.json"), JSON.stringify(settings));
-  assert.match((await say("feed set instruments feed.json")).stdout, /publishes proofs only/);
+  assert.match(
+    (await say("feed set instruments feed.json")).stdout,
+    /publishes proofs only.*\n {2}A deleted file may raise no alarm/,
+  );
+  assert.doesNotMatch((await say("feed set instruments --repeats-files yes")).stdout, /A deleted file/);
+  assert.deepEqual((await ask("feed status instruments")).settings, { ...settings, repeatsFiles: true });
 
   assert.match((await say("feed send instruments monday")).stderr, /not the approved sender/);
   const monday = await say("feed send instruments monday --token-file sender.token");

@@ -1,5 +1,6 @@
 /** A feed's state, nights and alarms as lines of text. */
 import type { FeedAlarm, FeedDifference, FeedNight, FeedState } from "@attestry/core/client";
+import { isUnanswered } from "../server/model/feed-conditions.ts";
 import { formatProgress } from "./feed-progress.ts";
 import { formatUnread } from "./format-refusals.ts";
 
@@ -44,7 +45,7 @@ export function formatNight({ name, state, counts, missingColumn, unreadableTabl
 }
 
 function formatDifference({ part, name, before, after }: FeedDifference): string[] {
-  if (part === "file" && name === "withheld") return ["    The export withholds its image."];
+  if (part === "file" && name === "withheld") return ["    The export no longer has its file."];
   if (part === "record" || part === "file") return [];
   const values = (before ?? after) === undefined ? "" : `: ${before ?? "(none)"} -> ${after ?? "(none)"}`;
   return [`    ${name ?? part}${values}`];
@@ -61,7 +62,7 @@ function describeGroup({ kind, state, isUniform, isLoss, remainingCount }: FeedA
   if (kind === "vanished") return ["    Accepting removes them all. If the export was merely cut short, reject."];
   if (kind === "changed") return ["    They all differ in the same way. Accepting changes them all."];
   return isLoss
-    ? ["    Accepting withholds all their images."]
+    ? ["    Their files are missing. Accepting erases nothing, and withholds public images."]
     : ["    Only their files differ. Accepting takes the new files unseen, and the earlier ones stay valid."];
 }
 
@@ -117,13 +118,18 @@ export function formatFeed({
     ...(publication?.needsChoice && proposed?.settings.publishes === undefined
       ? ['  Choose what the public gets: set the feed again, with "publishes": "proofs" (recommended) or "records".']
       : []),
+    ...(settings && isUnanswered(proposed?.settings ?? settings)
+      ? [
+          `  A deleted file may raise no alarm. Does each export repeat all files? Answer with feed set --repeats-files.`,
+        ]
+      : []),
     ...(counter === "closed"
       ? ["  Its recording desk issues no numbers, since your own system may use the same ones."]
       : []),
     ...(openRefusals ? [`  Not imported, and still open: ${openRefusals}.`] : []),
     ...unread.map((item) => `  ${formatUnread(item)}`),
     ...(awaitedRecords ? [`  Accepted, and waiting for an export that has them: ${awaitedRecords} records.`] : []),
-    ...(overdueSince ? [`  No export has been written since ${overdueSince}.`] : []),
+    ...(overdueSince ? [`  No complete export has been written since ${overdueSince}.`] : []),
     ...(waiting
       ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]
       : []),

@@ -8,9 +8,11 @@ import {
   sanitize,
   setAction,
 } from "@attestry/cli/internal/commands";
+import { AttestryError } from "@attestry/core";
 import { createFeedClient, type FeedSettings, type FeedState } from "@attestry/core/client";
 import { anyObject, fileErrorFactory, parseSettings } from "@attestry/core/internal/schema";
-import type { Command } from "commander";
+import { type Command, Option } from "commander";
+import { hasProblem } from "../server/model/feed-conditions.ts";
 import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
 import { withProgress } from "./feed-progress.ts";
 import { formatAlarm, formatFeed } from "./format-feed.ts";
@@ -35,6 +37,16 @@ function hasUntaken({ settings, openRefusals, unread, waiting, lastNight }: Feed
   return settings !== undefined && (openRefusals !== undefined || unread !== undefined || isBroken);
 }
 
+const readSettings = (file: string) =>
+  parseSettings(readText(file), anyObject, fileErrorFactory("USAGE_FILE", file)) as object as FeedSettings;
+
+function currentSettings({ name, settings, proposed }: FeedState): FeedSettings {
+  const current = proposed?.settings ?? settings;
+  if (current === undefined)
+    throw new AttestryError("USAGE", `The feed ${name} is stopped. Name a file with its settings.`);
+  return current;
+}
+
 export function configureSetUp(feed: Command): void {
   const role = "administrator";
   const set = feed
@@ -44,18 +56,23 @@ export function configureSetUp(feed: Command): void {
       "Proposes the feed's settings. They apply once the register's officers have approved them as a change of its rules. A custodian approves a feed for cases.",
     )
     .argument("<name>", nameHelp)
-    .argument("<file>", "its settings, as JSON");
+    .argument("[file]", "its settings, as JSON; default: those that it has")
+    .addOption(
+      new Option("--repeats-files <answer>", "whether each export has the files of all its rows").choices([
+        "yes",
+        "no",
+      ]),
+    );
   addExamplesHelp(addFeedOptions(set, role), {
     "attestry feed set instruments feed.json": "the portal can generate the file's content",
+    "attestry feed set instruments --repeats-files yes": "a missing file then raises an alarm",
   });
-  setAction<FeedOptions>(set, async ({ output }, options, name, file) => {
-    const settings: object = parseSettings(
-      readText(String(file)),
-      anyObject,
-      fileErrorFactory("USAGE_FILE", String(file)),
-    );
-    const state = await connect(options, role).propose(String(name), settings as FeedSettings);
-    const mapping = JSON.stringify((settings as FeedSettings).mapping);
+  setAction<FeedOptions & { readonly repeatsFiles?: string }>(set, async ({ output }, options, name, file) => {
+    const client = connect(options, role);
+    const settings = typeof file === "string" ? readSettings(file) : currentSettings(await client.get(String(name)));
+    const answer = options.repeatsFiles && { repeatsFiles: options.repeatsFiles === "yes" };
+    const state = await client.propose(String(name), { ...settings, ...answer });
+    const mapping = JSON.stringify(settings.mapping);
     if (/\|(date|year)\}/.test(mapping) && !/"(dates|datePattern)":/.test(mapping))
       output.note(
         'The mapping does not say how dates are written, so 03/04/2026 is March 4. If it is not, set "dates".',
@@ -78,7 +95,7 @@ export function configureSetUp(feed: Command): void {
     .command("take")
     .summary("import the exports in a feed's folder now")
     .description(
-      "Makes the server read the feed's folder now, instead of waiting until an export has been unchanged for ten minutes. Exits with 1 while a refused row is open, or something could not be read.",
+      "Makes the server read the feed's folder now, instead of waiting until an export has been unchanged for ten minutes. The newest export is always read. Exits with 1 while a refused row is open, or something could not be read.",
     );
   addExamplesHelp(addFeedOptions(take.argument("<name>", nameHelp), role), {
     "attestry feed take instruments": "when the export is complete",
@@ -113,7 +130,7 @@ export function configureStatus(feed: Command): void {
     .command("status")
     .summary("show the feeds, their last exports and their alarms")
     .description(
-      "Shows each feed. With a name, it also lists refused rows and open alarms. Exits with 1 while an alarm or a refused row is open, or an export is missing or could not be read.",
+      "Shows each feed. With a name, it also lists refused rows and open alarms. Exits with 1 while the feed's check reports a problem, such as an open alarm, a late table or a rejected change that is still exported.",
     )
     .argument("[name]", nameHelp);
   addExamplesHelp(addFeedOptions(status, role), { "attestry feed status instruments": "with its lists" });
@@ -132,7 +149,7 @@ export function configureStatus(feed: Command): void {
       output.printJson({ ...state, lines, alarms, refusals: open.refusals });
       printLines(output, [...formatFeed(state), ...formatRefusals(open), ...alarms.flatMap(formatAlarm)]);
     }
-    return feeds.some((state) => state.openAlarms > 0 || state.overdueSince !== undefined || hasUntaken(state)) ? 1 : 0;
+    return feeds.some(hasProblem) ? 1 : 0;
   });
 }
 

@@ -58,7 +58,9 @@ export function AlarmDifferences(props: AlarmProps): VNode {
           {words.alarm.part}: {others.map(({ key }) => describePart(words, target, key)).join(", ")}
         </p>
       )}
-      {target.kind === "register" && !target.hasScans && alarm.kind === "file" && <p>{words.alarm.compareFiles}</p>}
+      {target.kind === "register" && !target.hasScans && alarm.kind === "file" && !alarm.isLoss && (
+        <p>{words.alarm.compareFiles}</p>
+      )}
       {alarm.newScan && <BothScans {...props} newScan={alarm.newScan} />}
     </>
   );

@@ -110,7 +110,8 @@ function Alarm(props: AlarmListProps & { readonly alarm: FeedAlarm }): VNode {
       onDecided(decision);
   }
   const isImageWithheld = alarm.differences.some(({ part, name }) => part === "file" && name === "withheld");
-  const effect = isImageWithheld ? words.imageWithheld : words.effects[kind];
+  const lossEffect = target.hasScans ? words.imageWithheld : words.fileLost;
+  const effect = isImageWithheld ? lossEffect : words.effects[kind];
   const mayAccept = state !== "accepted" && obstacle === undefined && !isRestored && alarm.remainingCount !== 0;
   const mayReject = state === "open" || (state === "accepted" && Boolean(alarm.remainingCount));
   const withholdsImage =

@@ -5,6 +5,7 @@ import { hasPermissionIn, type PageProps, useReloadable, useShell } from "@attes
 import { ActionForm, Alert, FailureAlert, formatTime } from "@attestry/portal/internal/parts";
 import { PublicationLine } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
+import { isUnanswered } from "../server/model/feed-conditions.ts";
 import { Alarms } from "./alarms.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "./feed-frame.tsx";
@@ -35,6 +36,7 @@ function listConditions({ conditions, publication, refusal }: FeedWords, feed: F
     ...unread.map(({ path, code, isListed }) => !isListed && `${path}: ${refusal.problems[code]}`),
     awaitedRecords !== undefined && conditions.awaited(awaitedRecords),
     Boolean(lastNight?.counts.rejected) && conditions.differs,
+    settings !== undefined && isUnanswered(proposed?.settings ?? settings) && conditions.unanswered,
     feed.publication?.needsChoice === true && proposed?.settings.publishes === undefined && publication.needsChoice,
   ].filter((text) => text !== false);
 }

@@ -67,6 +67,7 @@ export function FeedSummary({ words, target, settings }: FeedSummaryProps): VNod
         <li>{hasCorrections ? summary.corrections : summary.noCorrections}</li>
         <li>{summary.alarms}</li>
         <li>{summary.scopes[mapping.scope]}</li>
+        {settings.repeatsFiles !== undefined && <li>{summary.repeatsFiles[`${settings.repeatsFiles}`]}</li>}
         {target.hasScans && <li>{summary.counter}</li>}
         {mapping.doubtfulNames && <li>{words.mapping.oneHolder}</li>}
         {mapping.firstYear !== undefined && <li>{words.mapping.century(mapping.firstYear)}</li>}

@@ -1,14 +1,15 @@
 import type { FeedState } from "@attestry/core/client";
 import { type Stub, stub, testCases } from "../../../../packages/server/test-kit/cases.ts";
-import { describeFeed, listConditions } from "./describe-feed.ts";
+import { describeFeed } from "./describe-feed.ts";
+import { listConditions } from "./model/feed-conditions.ts";
 import type { FeedStore, StoredAlarm, StoredNight } from "./store/feed-store.ts";
 
 testCases(
   "a feed's condition",
   (changes: Stub<FeedState>) =>
-    listConditions(stub({ settings: {}, lastNight: { counts: {} }, openAlarms: 0, ...changes })).map(
-      ({ condition }) => condition,
-    ),
+    listConditions(
+      stub({ settings: { repeatsFiles: true }, lastNight: { counts: {} }, openAlarms: 0, ...changes }),
+    ).map(({ condition }) => condition),
   {
     "after a quiet night": [{}, ["working"]],
     "before the first": [{ lastNight: undefined }, ["untried"]],

@@ -8,20 +8,6 @@ import type { FeedStore, StoredFeed, StoredNight } from "./store/feed-store.ts";
 import { countMembers } from "./store/group-members.ts";
 import { countOpenRefusals } from "./store/refusal-list.ts";
 
-export type FeedCondition =
-  | "working"
-  | "untried"
-  | "unapproved"
-  | "unchosen"
-  | "overdue"
-  | "unreadable"
-  | "refused"
-  | "unread"
-  | "failed"
-  | "alarm"
-  | "differs"
-  | "awaited";
-
 export function toNight(night: StoredNight): FeedNight {
   const { id, name, state, exportedAt, startedAt, endedAt, counts, missingColumn, unreadableTable } = night;
   return {
@@ -61,7 +47,9 @@ export async function describeFeed(
   const lastNight = nights.at(-1);
   if (lastNight !== undefined) await store.checkNight(lastNight.id);
   // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
-  const times = nights.flatMap(({ state, exportedAt }) => (state === "taken" || state === "older" ? exportedAt : []));
+  const times = nights.flatMap(({ state, exportedAt, completeAt = exportedAt }) =>
+    state === "taken" || state === "older" ? completeAt : [],
+  );
   const takenAt = times.sort().at(-1);
   const lastSuccess = {
     succeededAt: takenAt === undefined ? undefined : Date.parse(takenAt) / 1000,
@@ -87,38 +75,4 @@ export async function describeFeed(
     openAlarms: alarms.filter(({ state }) => state === "open").length,
     ...(awaitedRecords > 0 && { awaitedRecords }),
   };
-}
-
-interface ConditionFacts {
-  readonly condition: FeedCondition;
-  readonly count?: number;
-  readonly time?: string;
-}
-
-/** Empty for a feed that is stopped, and awaits no export. */
-export function listConditions({
-  settings,
-  proposed,
-  lastNight,
-  overdueSince,
-  openAlarms,
-  openRefusals,
-  unread = [],
-  waiting,
-  awaitedRecords,
-  publication,
-}: FeedState): ConditionFacts[] {
-  const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
-  // A notice tells of a feed's last problem, and this one follows from a person's own decision.
-  if (awaitedRecords !== undefined) conditions.unshift({ condition: "awaited", count: awaitedRecords });
-  if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
-  if (openRefusals !== undefined) conditions.push({ condition: "refused", count: openRefusals });
-  if (unread.some(({ isListed }) => !isListed)) conditions.push({ condition: "unread" });
-  if (waiting?.code === "failed") conditions.push({ condition: "failed" });
-  if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
-  if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
-  if (lastNight?.counts.rejected) conditions.push({ condition: "differs", count: lastNight.counts.rejected });
-  if (conditions.length === 0) conditions.push({ condition: lastNight === undefined ? "untried" : "working" });
-  // A notice tells of a feed's last problem, which the question must not displace.
-  return publication?.needsChoice ? [{ condition: "unchosen" }, ...conditions] : conditions;
 }

@@ -1,7 +1,7 @@
 /** The codes of the check of feeds. */
 
 import { type CodeDefinition, fail, pass, stalled, toDo, unknown, warn } from "@attestry/notary/internal/feature";
-import type { FeedCondition } from "./describe-feed.ts";
+import type { FeedCondition } from "./model/feed-conditions.ts";
 
 export type FeedCode = `feed-${FeedCondition}`;
 
@@ -16,9 +16,13 @@ export const feedCodes: Readonly<Record<FeedCode, CodeDefinition>> = {
     `Choose what the public gets from the feed ${about}. Until then, it publishes whatever its register's rules show.`,
     `Change its settings on the feed's page, or set "publishes" to "proofs" (recommended) or "records" in its file. The officers then approve.`,
   ]),
+  "feed-unanswered": toDo(({ about }) => [
+    `Say whether each export of the feed ${about} repeats all files. Until then, a deleted file may raise no alarm.`,
+    "Change its settings on the feed's page, or run attestry feed set NAME --repeats-files yes (or no).",
+  ]),
   "feed-overdue": stalled("a nightly export is missing", ({ about, time }) => [
-    `The feed ${about} has had no new export since ${time}.`,
-    "Check that the agency's system still writes its export, and that it arrives complete.",
+    `The feed ${about} has had no complete new export since ${time}.`,
+    "Check that the agency's system still writes every table, and that the export arrives.",
   ]),
   "feed-unreadable": stalled("a nightly export cannot be read", ({ about }) => [
     `The last export of the feed ${about} does not fit its mapping, so nothing in it was imported.`,

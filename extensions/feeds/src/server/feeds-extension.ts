@@ -1,8 +1,8 @@
 /** The routes, the stored state and the check for feeds from offices' own systems. */
 import type { Finding, OpenExtension, ServerExtension } from "@attestry/registers/internal/extension";
-import { listConditions } from "./describe-feed.ts";
 import { type FeedCode, feedCodes } from "./feed-codes.ts";
 import { createFeeds, type Feeds } from "./feeds.ts";
+import { listConditions } from "./model/feed-conditions.ts";
 import { feedRoutes } from "./routes/feed-routes.ts";
 import { refusalRoutes } from "./routes/refusal-routes.ts";
 import { sentExportRoutes } from "./routes/sent-export-routes.ts";

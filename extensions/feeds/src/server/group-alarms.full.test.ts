@@ -6,7 +6,7 @@ import { skipUnlessRelease } from "../../../../packages/core/test-kit/runs.ts";
 import { edit } from "../../../../packages/server/test-kit/tampering.ts";
 import { startFeedOffice } from "../../test-kit/server/feeds.ts";
 import { mappingWith, type Rows, register, startRecorder } from "../../test-kit/server/publishing-office.ts";
-import { listConditions } from "./describe-feed.ts";
+import { listConditions } from "./model/feed-conditions.ts";
 
 const rowsOf = (rowOf: (number: number) => Rows[string]): Rows =>
   Object.fromEntries(Array.from({ length: 22 }, (_, index) => [index + 1, rowOf(index + 1)]));

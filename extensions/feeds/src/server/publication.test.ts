@@ -5,7 +5,7 @@ import { testPdf } from "../../../../packages/core/test-kit/pdf.ts";
 import { countyAt } from "../../../../packages/registers/test-kit/county.ts";
 import { createPerson } from "../../../../packages/registers/test-kit/register.ts";
 import { browardExport, browardMapping, countsOf, startFeedOffice } from "../../test-kit/server/feeds.ts";
-import { listConditions } from "./describe-feed.ts";
+import { listConditions } from "./model/feed-conditions.ts";
 
 const register = "instruments";
 

@@ -13,7 +13,9 @@ test("a night that does not fit stays open past later ones, until other settings
   await deliver(register, { "list.csv": "no,price\n2,5" });
   assert.deepEqual(await listOpen(), ["export_unreadable"]);
   await setUp(register, { scope: "changes", tables: [{ ...table, fields: { kind: "deed" } }] }, "proofs");
-  assert.equal((await admin.takeNow(register)).lastNight?.counts.added, 1);
+  await admin.takeNow(register);
+  const [newest, mended] = await admin.listNights(register);
+  assert.deepEqual([mended?.counts.added, newest?.counts.unchanged], [1, 1]);
   assert.deepEqual(await listOpen(), []);
 });
 

@@ -197,7 +197,13 @@ test("unattended, a half-written export waits, a whole one is taken once, and a 
   const { feeds } = await openFeedCounter(t, { feedsFolder: root, clock: () => Date.now() + aheadMs });
   const folder = join(root, "recorder");
   const setUp = (mapping: FeedMapping) =>
-    feeds.propose(localPrincipal, register, { target: "register", publishes: "proofs", folder: "recorder", mapping });
+    feeds.propose(localPrincipal, register, {
+      target: "register",
+      publishes: "proofs",
+      folder: "recorder",
+      repeatsFiles: true,
+      mapping,
+    });
   const listCodes = async () => (await runChecks({ feeds: checkFeeds }, feeds)).map(({ code }) => code);
   async function look(): Promise<string | undefined> {
     await feeds.runDue();

@@ -29,7 +29,7 @@ export interface FolderState {
 export interface FolderLook {
   /** The notary's folder for feeds. */
   readonly root: string | undefined;
-  /** A person says that the exports have stopped changing. */
+  /** A person says that the exports have stopped changing. The newest one is then read even if it looks unchanged. */
   readonly isComplete: boolean;
   /** Signatures that need no second look, although no night has them. It is only a cache. */
   readonly repeated: Set<string>;
@@ -111,7 +111,7 @@ export async function takeFolder(
     if (sets !== undefined && ((found?.isWhole && !isDue) || sets.length > 1)) {
       const waiting = await takeSets(
         deps,
-        { name, sets, changedAtMs, repeated, open: (set) => open(item, set) },
+        { name, sets, changedAtMs, repeated, readsAgain: isComplete, open: (set) => open(item, set) },
         takeNight,
       );
       // The signature does not show a file that arrives deeper down, so a person's request always looks.
@@ -143,9 +143,12 @@ export async function takeFolder(
   const isQuiet = ({ changedAtMs }: Pick<FoundExport, "changedAtMs">): boolean =>
     isComplete || changedAtMs <= nowMs - quietMs;
   const unread = isQuiet(found) ? [...found.unread] : [];
+  let settledNewest: FoundExport | undefined;
   for (const item of Iterator.from(found.exports).map(findMend)) {
     await yieldToRequests();
-    if (signatures.has(item.signature) && !toRepeat.has(item.signature)) continue;
+    const isSettled = signatures.has(item.signature) && !toRepeat.has(item.signature);
+    if (item.waiting === undefined) settledNewest = isSettled ? item : undefined;
+    if (isSettled) continue;
     const itemWaiting = await take(item);
     waiting = itemWaiting ?? waiting;
     // Only a night can tell whether an archive is a record's own file.
@@ -154,6 +157,8 @@ export async function takeFolder(
     if (found.isWhole || item.waiting === undefined) unread.push(...item.unread);
     else passedOver.push(...item.unread.map((own) => ({ ...own, path: `${basename(item.folder)}/${own.path}` })));
   }
+  // A signature does not show a file that was overwritten in place.
+  if (isComplete && settledNewest !== undefined) waiting = (await take(settledNewest)) ?? waiting;
   const unlisted = await filterUnlisted(store, definition.name, [...unread, ...passedOver]);
   return { waiting, unread: unlisted.length === 0 ? undefined : unlisted };
 }

@@ -69,7 +69,14 @@ export async function takeSent(deps: NightDeps, isPlan: boolean): Promise<SentRe
     const result = await run({ ...deps, set: onlySet?.key, place });
     if (result !== undefined && "code" in result) throw incompleteError(result, false);
   } else {
-    const folder = { name: source.name, sets, changedAtMs: 0, repeated: new Set<string>(), open: () => source };
+    const folder = {
+      name: source.name,
+      sets,
+      changedAtMs: 0,
+      repeated: new Set<string>(),
+      readsAgain: sets.length > 1,
+      open: () => source,
+    };
     const earlierNights = await store.listNights(definition.name);
     for (const { id, state } of earlierNights) if (state !== "running") endedIds.add(id);
     let runCount = 0;

@@ -1,7 +1,7 @@
 /** Takes the dated sets of tables in one folder, oldest first, and each once. */
 import { hash } from "node:crypto";
 import { yieldToRequests } from "@attestry/platform/internal/system";
-import type { IncompleteExport } from "./night/end-night.ts";
+import { firstMatch } from "./model/first-match.ts";
 import { findLastSet, isEarlierSet } from "./night/older-export.ts";
 import type { NightDeps } from "./night/take-night.ts";
 import type { ExportSource } from "./sources/export-source.ts";
@@ -67,7 +67,66 @@ export interface SetFolder {
   readonly changedAtMs: number;
   /** The signatures of sets that were written again without a change. This function adds to it. */
   readonly repeated: Set<string>;
+  /** Whether the newest set is read although its tables look unchanged. */
+  readonly readsAgain: boolean;
   open(set: TableSet): ExportSource;
+}
+
+type SetDeps = Omit<NightDeps, "source">;
+
+/** What the feed had taken and refused before this look at its sets. */
+async function readSetHistory(deps: SetDeps) {
+  const past = await readFeedPast(deps.store, deps.definition.name);
+  const settled = await listSettledNights(deps);
+  const entries = await readRefusalEntries(deps.store, past.nights);
+  return {
+    past,
+    settled,
+    entries,
+    signatures: new Set(settled.map(({ signature }) => signature)),
+    toRepeat: listSignaturesToRepeat(past),
+    lastSet: findLastSet(past.nights),
+    // Merging has refused each record that two sets have, and has held no row for its file.
+    hasUnmerged: listUnmerged(entries, past.nights).some(
+      ({ refusal }) => refusal?.code === "twice" || refusal?.code === "file_missing",
+    ),
+  };
+}
+
+type SetHistory = Awaited<ReturnType<typeof readSetHistory>>;
+
+function gatherSetFacts(deps: SetDeps, folder: SetFolder, history: SetHistory, set: TableSet) {
+  const { key, name, files, ownFiles } = set;
+  const stats = ownFiles.map(({ path, size, modifiedAtMs }) => [path, size, modifiedAtMs]);
+  const signature = hash("sha256", JSON.stringify(["set", name, stats.sort()]));
+  const isKnown = history.signatures.has(signature) || folder.repeated.has(deps.definition.hash + signature);
+  const isDue = history.toRepeat.has(signature);
+  const isOvertaken = history.lastSet !== undefined && key !== "" && isEarlierSet(key, history.lastSet);
+  const isNewestSet = set === folder.sets.at(-1) && !isOvertaken;
+  const isSettled = isKnown && !isDue && !(isNewestSet && folder.readsAgain);
+  const tablePaths = files.map(({ path }) => path);
+  const restedMs = deps.now() * 1000 - Math.max(findLatest(files, "changedAtMs"), findLatest(files, "modifiedAtMs"));
+  return {
+    isSettled,
+    // A folder may keep years of settled sets, so these two are not worked out for them.
+    mergedState: isSettled ? undefined : findMergedState(ownFiles, folder.name, history.past.nights),
+    missing: isSettled ? undefined : findMissingFile(deps.definition.mapping, name, tablePaths),
+    holdsLaterSets: restedMs <= maxHoldMs && !isOvertaken,
+    // A set that is taken again for an accepted group was complete before.
+    night: { signature, isNewestSet, tablePaths, quietSinceMs: isDue ? undefined : deps.quietSinceMs },
+  };
+}
+
+type SetFacts = ReturnType<typeof gatherSetFacts>;
+
+function decideSet(facts: SetFacts, folder: SetFolder, history: SetHistory, name: string): "skip" | "take" | Waiting {
+  const decision = firstMatch<"skip" | Waiting | undefined>([
+    [facts.isSettled, "skip"],
+    [facts.mergedState === "taken" && !history.hasUnmerged, "skip"],
+    [facts.missing !== undefined, facts.missing],
+    [folder.changedAtMs > (facts.night.quietSinceMs ?? Number.POSITIVE_INFINITY), { name, code: "changing" }],
+  ]);
+  return decision ?? "take";
 }
 
 /**
@@ -75,73 +134,46 @@ export interface SetFolder {
  * @returns the set that must wait, unless later ones have passed it
  */
 export async function takeSets(
-  deps: Omit<NightDeps, "source">,
+  deps: SetDeps,
   folder: SetFolder,
   run: (deps: NightDeps) => Promise<StoredNight | Waiting | undefined>,
 ): Promise<Waiting | undefined> {
-  const { mapping, name: feed, hash: definition } = deps.definition;
-  const past = await readFeedPast(deps.store, feed);
-  const { nights } = past;
-  const toRepeat = listSignaturesToRepeat(past);
-  const settled = await listSettledNights(deps);
-  const signatures = new Set(settled.map(({ signature }) => signature));
-  const lastSet = findLastSet(nights);
-  const isBacklog = !nights.some(({ state }) => state === "taken");
-  const incomplete: IncompleteExport[] = [...(deps.incomplete ?? [])];
-  let hasUnmerged: boolean | undefined;
+  const history = await readSetHistory(deps);
+  const { past, settled, entries } = history;
+  const incomplete = [...(deps.incomplete ?? [])];
+
+  function take(set: TableSet, { night, mergedState }: SetFacts): ReturnType<typeof run> {
+    const place = placeOfSet(set);
+    return run({
+      ...deps,
+      ...night,
+      source: { ...folder.open(set), name: set.name },
+      set: set.key,
+      place,
+      incomplete,
+      isBacklog: !past.nights.some(({ state }) => state === "taken"),
+      addsOnly: mergedState !== undefined,
+      sameNights: settled.filter((other) => place && other.place === place && !precedesAcceptance(other, past)),
+    });
+  }
+
   let waiting: Waiting | undefined;
   for (const set of folder.sets) {
     await yieldToRequests();
-    const { key, name, files, ownFiles } = set;
-    const facts = ownFiles.map(({ path, size, modifiedAtMs }) => [path, size, modifiedAtMs]);
-    const signature = hash("sha256", JSON.stringify(["set", name, facts.sort()]));
-    // A set that is taken again for an accepted group was complete before.
-    const isDue = toRepeat.has(signature);
-    if (!isDue && (signatures.has(signature) || folder.repeated.has(definition + signature))) continue;
-    const quietSinceMs = isDue ? undefined : deps.quietSinceMs;
-    const mergedState = findMergedState(ownFiles, folder.name, nights);
-    if (mergedState === "taken") {
-      // Merging has refused each record that two sets have, and has held no row for its file.
-      hasUnmerged ??= listUnmerged(await readRefusalEntries(deps.store, nights), nights).some(
-        ({ refusal }) => refusal?.code === "twice" || refusal?.code === "file_missing",
-      );
-      if (!hasUnmerged) continue;
-    }
-    const place = placeOfSet(set);
-    const tablePaths = files.map(({ path }) => path);
-    const isChanging = folder.changedAtMs > (quietSinceMs ?? Number.POSITIVE_INFINITY);
-    const result =
-      findMissingFile(mapping, name, tablePaths) ??
-      (isChanging
-        ? ({ name, code: "changing" } as const)
-        : await run({
-            ...deps,
-            source: { ...folder.open(set), name },
-            signature,
-            quietSinceMs,
-            set: key,
-            place,
-            tablePaths,
-            incomplete,
-            isBacklog,
-            addsOnly: mergedState !== undefined,
-            sameNights: settled.filter(
-              (night) => place !== undefined && night.place === place && !precedesAcceptance(night, past),
-            ),
-          }));
+    const facts = gatherSetFacts(deps, folder, history, set);
+    const decision = decideSet(facts, folder, history, set.name);
+    if (decision === "skip") continue;
+
+    const { signature } = facts.night;
+    const result = decision === "take" ? await take(set, facts) : decision;
     if (result === undefined) continue;
-    if (!("code" in result)) {
-      if (result.signature !== signature) folder.repeated.add(definition + signature);
-      else waiting = undefined;
-      continue;
-    }
-    const restedMs = deps.now() * 1000 - Math.max(findLatest(files, "changedAtMs"), findLatest(files, "modifiedAtMs"));
-    const isPassed = restedMs > maxHoldMs || (lastSet !== undefined && key !== "" && isEarlierSet(key, lastSet));
-    if (result.code === "changing" || !isPassed) return result;
-    const origin = place ?? signature;
-    incomplete.push({ name, place: origin, file: result.file });
-    const entries = await readRefusalEntries(deps.store, nights);
-    if (!entries.some(({ origins }) => origins.includes(origin))) waiting = result;
+    if ("code" in result) {
+      if (result.code === "changing" || facts.holdsLaterSets) return result;
+      const place = placeOfSet(set) ?? signature;
+      incomplete.push({ name: set.name, place, file: result.file });
+      if (!entries.some(({ origins }) => origins.includes(place))) waiting = result;
+    } else if (settled.some(({ id }) => id === result.id)) folder.repeated.add(deps.definition.hash + signature);
+    else waiting = undefined;
   }
   return waiting;
 }

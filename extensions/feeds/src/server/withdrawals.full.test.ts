@@ -24,9 +24,9 @@ test("a truncated export, or one without its images, takes no image away", async
     Object.fromEntries(Array.from({ length }, (_, index) => [index + 1, row]));
   await send(rowsOf(22));
   assert.deepEqual(await send(rowsOf(1)), { unchanged: 1, alarming: 21 });
-  assert.deepEqual(await send({ ...rowsOf(22, { image: "" }), 23: {} }), { unchanged: 22, added: 1 });
-  assert.deepEqual(await send(rowsOf(23, { image: "" })), { unchanged: 23 });
-  assert.equal((await listPublicImages()).length, 23);
+  assert.deepEqual(await send({ ...rowsOf(22, { image: "" }), 23: {} }), { alarming: 22, added: 1 });
+  assert.deepEqual(await send(rowsOf(22, { image: "" })), { alarming: 23 });
+  assert.equal((await listPublicImages()).length, 22, "only the one record that has an alarm of its own");
   assert.deepEqual(await send({ ...rowsOf(23), 1: { image: "" } }), { unchanged: 22, alarming: 1 });
 });
 

@@ -146,7 +146,13 @@ export async function startFeedOffice(t: TestContext, options: Partial<ServerOpt
     staff: createRegisterClient({ url, token: registrarToken }),
     anybody: createRegisterClient({ url }),
     setUp: (register, mapping, publishes) =>
-      admin.propose(register, { target: "register", folder: register, mapping, ...(publishes && { publishes }) }),
+      admin.propose(register, {
+        target: "register",
+        folder: register,
+        repeatsFiles: mapping.scope === "full",
+        mapping,
+        ...(publishes && { publishes }),
+      }),
     findSteps: async (file) => (await (await server.fetch(`/v1/papers/${encodeHex(sha256(file))}`)).json()).steps,
     async deliver(register, files) {
       writeExport(join(root, register, `night-${++nightCount}`), files);

@@ -2,7 +2,7 @@
 import type { TestContext } from "node:test";
 import type { FeedCounts } from "@attestry/core/client";
 import type { FeedMapping } from "@attestry/intake/feed";
-import { listConditions } from "../../src/server/describe-feed.ts";
+import { listConditions } from "../../src/server/model/feed-conditions.ts";
 import {
   type BrowardDocument,
   browardExport,

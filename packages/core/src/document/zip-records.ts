@@ -29,6 +29,8 @@ export interface ZipHeader {
 export interface CentralHeader extends ZipHeader {
   readonly attributes: number;
   readonly localOffset: number;
+  /** When the file was written, in milliseconds, as if the writer's zone were UTC. */
+  readonly localTimeMs: number;
 }
 
 /** @throws USAGE_FILE if the bytes end earlier, as do all functions here */
@@ -136,8 +138,21 @@ function parseCentralHeader(zip: Uint8Array, offset: number): CentralHeader {
     throw ambiguousArchiveError("a file has two lengths");
   const [length, compressedLength, localOffset] = values;
   const end = header.end + numberAt(zip, offset + 32, 2); // after its comment
-  return { ...header, length, compressedLength, localOffset, attributes: numberAt(zip, offset + 38, 4), end };
+  const localTimeMs = parseDosTime(numberAt(zip, offset + 14, 2), numberAt(zip, offset + 12, 2));
+  return {
+    ...header,
+    length,
+    compressedLength,
+    localOffset,
+    localTimeMs,
+    attributes: numberAt(zip, offset + 38, 4),
+    end,
+  };
 }
+
+/** §4.4.6. The seconds are dropped. */
+const parseDosTime = (date: number, time: number): number =>
+  Date.UTC(1980 + (date >> 9), ((date >> 5) & 15) - 1, date & 31, time >> 11, (time >> 5) & 63);
 
 /** §4.3.7 */
 export function parseLocalHeader(zip: Uint8Array, offset: number): ZipHeader {

@@ -34,6 +34,7 @@ const settings: FeedSettings = {
   folder: feedName,
   // The demo does not run every night, so a missing export is no reason for a warning.
   overdueHours: 365 * 24,
+  repeatsFiles: false,
   mapping: {
     scope: "changes",
     tables: [

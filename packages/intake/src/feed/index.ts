@@ -47,7 +47,7 @@ export {
   withWidth,
 } from "./draft/table-sample.ts";
 export { dayFormatOf, type FeedMapping, type FeedTable, listMappedStates, parseFeedMapping } from "./feed-mapping.ts";
-export { type FeedValue, tidyCell } from "./feed-value.ts";
+export { type FeedValue, listValueColumns, tidyCell } from "./feed-value.ts";
 export { createFileMatcher, findWildcardText, sortNaturally, toComparablePath } from "./file-patterns.ts";
 export { findKindSource } from "./kind-source.ts";
 export { createMemorySpool, type ExportTables, findTableFiles, type RowSpool, readExport } from "./read-export.ts";

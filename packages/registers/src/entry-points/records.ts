@@ -11,7 +11,7 @@ export { findSeals, parentFields } from "../records/audience/sealed-original.ts"
 export { accountViewerFor, anonymousViewer } from "../records/audience/viewer.ts";
 export { hasMaskedValue, isPlaceholder } from "../records/audience/withdrawals.ts";
 export { decryptNames, type RecordNames } from "../records/describe-record.ts";
-export { readValueSetBy } from "../records/field-values.ts";
+export { readValueSetBy, setsField } from "../records/field-values.ts";
 export { dayField, listMentions } from "../records/mentions.ts";
 export { findRecordedScan, listScanSubjects } from "../records/record-scans.ts";
 export { actionByStatementKind, approversOf } from "../records/recovery/recovery-history.ts";

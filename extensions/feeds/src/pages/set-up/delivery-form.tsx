@@ -26,6 +26,7 @@ interface DeliveryFormProps {
   readonly hasFolder: boolean;
   /** Undefined while a question is open. */
   readonly mapping: FeedMapping | undefined;
+  readonly repeatsFiles: boolean | undefined;
   onSaved(saved: SavedFeed): void;
 }
 
@@ -38,6 +39,7 @@ export function DeliveryForm({
   earlier,
   hasFolder,
   mapping,
+  repeatsFiles,
   onSaved,
 }: DeliveryFormProps): VNode {
   const initialWay = (earlier ? earlier.folder !== undefined : hasFolder) ? "folder" : "sender";
@@ -67,6 +69,7 @@ export function DeliveryForm({
       ...(way === "folder" && { folder: earlier?.folder ?? target.name.replaceAll(" ", "-") }),
       ...(sender && { sender }),
       ...(hours !== defaultOverdueHours && { overdueHours: hours }),
+      ...(repeatsFiles !== undefined && { repeatsFiles }),
       mapping,
     });
     onSaved({ feed, secret: made?.token });

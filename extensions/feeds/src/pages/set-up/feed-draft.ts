@@ -29,18 +29,23 @@ import type { SampleFile, SampleNight } from "./sample-night.ts";
 export interface FeedDraft extends Omit<FeedMapping, "scope" | "tables"> {
   /** The scope is never guessed, since a single night's export cannot show it. */
   readonly scope?: FeedMapping["scope"] | undefined;
+  /** Neither is this. It is no part of the mapping, which a sender of version 0.6.0 must be able to read. */
+  readonly repeatsFiles?: boolean | undefined;
   readonly tables: readonly TableDraft[];
 }
 
 export function toFeedDraft(settings: FeedSettings | undefined): FeedDraft {
   if (settings === undefined) return { tables: [] };
   const mapping = parseFeedMapping(settings.mapping);
-  return { ...mapping, tables: mapping.tables.map(toTableDraft) };
+  return { ...mapping, repeatsFiles: settings.repeatsFiles, tables: mapping.tables.map(toTableDraft) };
 }
 
-export function toMapping({ scope = "changes", tables, doneFile, ...rest }: FeedDraft): FeedMapping {
+export function toMapping({ scope = "changes", tables, doneFile, repeatsFiles: _, ...rest }: FeedDraft): FeedMapping {
   return { scope, ...rest, ...(doneFile?.trim() && { doneFile: doneFile.trim() }), tables: tables.map(toFeedTable) };
 }
+
+export const hasMeaning = ({ tables }: FeedDraft, key: string): boolean =>
+  tables.some(({ assignments }) => assignments.some(({ meaning }) => meaning === key));
 
 export const findSampleFile = (night: SampleNight, { layout }: TableDraft): SampleFile | undefined =>
   night.tables.find(({ path }) => createFileMatcher(layout.file)(path));
@@ -130,7 +135,7 @@ export function withSample(draft: FeedDraft, night: SampleNight, meanings: reado
       tables: tables.filter(({ assignments }, index) => index === 0 || assignments.some(({ value }) => value !== "")),
     };
   }
-  if (draft.tables.some(({ assignments }) => assignments.some(({ meaning }) => meaning === "file"))) return draft;
+  if (hasMeaning(draft, "file")) return draft;
   const guessed = guessAssignments(sampleOf(first, draft, night), { meanings, files: night.files });
   const assignments = [...first.assignments, ...guessed.filter(({ meaning }) => meaning === "file")];
   return { ...draft, tables: [{ ...first, assignments }, ...others] };

@@ -13,7 +13,15 @@ import { feedPageHref } from "../feed-hrefs.ts";
 import { Delivery } from "../feed-summary.tsx";
 import { nameDateQuestion } from "./date-fields.tsx";
 import { DeliveryForm, type SavedFeed } from "./delivery-form.tsx";
-import { addTables, findSampleFile, listSampleDays, toFeedDraft, toMapping, withSample } from "./feed-draft.ts";
+import {
+  addTables,
+  findSampleFile,
+  hasMeaning,
+  listSampleDays,
+  toFeedDraft,
+  toMapping,
+  withSample,
+} from "./feed-draft.ts";
 import { NightFields } from "./night-fields.tsx";
 import { addToSample, type SampleNight } from "./sample-night.ts";
 import { SampleResult } from "./sample-result.tsx";
@@ -93,6 +101,7 @@ function SetUpForm(props: SetUpFormProps): VNode {
   const questions = [
     ...openColumns,
     ...(draft.scope === undefined ? [words.scope] : []),
+    ...(draft.repeatsFiles === undefined && hasMeaning(draft, "file") ? [words.repeatsFiles] : []),
     ...dateQuestions.map((question) => nameDateQuestion(allWords.mapping, question)),
   ];
   const mapping = toMapping(draft);
@@ -162,7 +171,12 @@ function SetUpForm(props: SetUpFormProps): VNode {
             <SampleResult words={allWords} target={target} mapping={mapping} night={night} sampleCount={sampleCount} />
           )}
           <h2>{words.steps.delivery}</h2>
-          <DeliveryForm {...props} onSaved={finish} mapping={questions.length === 0 ? mapping : undefined} />
+          <DeliveryForm
+            {...props}
+            onSaved={finish}
+            repeatsFiles={draft.repeatsFiles}
+            mapping={questions.length === 0 ? mapping : undefined}
+          />
         </>
       )}
     </>

@@ -4,7 +4,7 @@ import { Button, Checkbox, ChoiceField, TextField } from "@attestry/portal/inter
 import type { VNode } from "preact";
 import type { FeedWords } from "../feed-frame.tsx";
 import { DateFields, type DateQuestion } from "./date-fields.tsx";
-import type { FeedDraft } from "./feed-draft.ts";
+import { type FeedDraft, hasMeaning } from "./feed-draft.ts";
 
 interface NightFieldsProps {
   readonly words: FeedWords;
@@ -19,11 +19,9 @@ export function NightFields({
   dateQuestions,
   onChange,
 }: NightFieldsProps): VNode {
-  const { scope = "", encoding = "utf-8", doneFile = "", tables } = draft;
+  const { scope = "", encoding = "utf-8", doneFile = "", repeatsFiles, tables } = draft;
   const { doubtfulNames, ...strictDraft } = draft;
   const update = (change: Partial<FeedDraft>): void => onChange({ ...draft, ...change });
-  const has = (key: string): boolean =>
-    tables.some(({ assignments }) => assignments.some(({ meaning }) => meaning === key));
   const askForMark = (): void => {
     const mark = createAssignment({ key: "correction", label: "" });
     update({
@@ -37,7 +35,7 @@ export function NightFields({
   };
   return (
     <>
-      {!has("correction") && (
+      {!hasMeaning(draft, "correction") && (
         <>
           <p>{summary.noCorrections}</p>
           <Button label={words.askForMark} onClick={askForMark} />
@@ -51,6 +49,16 @@ export function NightFields({
         value={scope}
         onChange={(value) => update({ scope: (value || undefined) as FeedDraft["scope"] })}
       />
+      {hasMeaning(draft, "file") && (
+        <ChoiceField
+          id="repeats-files"
+          label={words.repeatsFiles}
+          hint={repeatsFiles === undefined ? undefined : summary.repeatsFiles[`${repeatsFiles}`]}
+          options={[["", mapping.choose], ...Object.entries(words.repeatsFilesAnswers)]}
+          value={String(repeatsFiles ?? "")}
+          onChange={(value) => update({ repeatsFiles: value ? value === "true" : undefined })}
+        />
+      )}
       <div class="feeds__fields">
         <DateFields words={mapping} draft={draft} questions={dateQuestions} onChange={onChange} />
         <ChoiceField
@@ -68,7 +76,7 @@ export function NightFields({
         value={doneFile}
         onInput={(value) => update({ doneFile: value })}
       />
-      {has("holder") && (
+      {hasMeaning(draft, "holder") && (
         <p>
           <Checkbox
             label={mapping.oneHolder}
@@ -77,7 +85,7 @@ export function NightFields({
           />
         </p>
       )}
-      {has("file") && (
+      {hasMeaning(draft, "file") && (
         <Checkbox
           label={summary.fileOptional}
           isChecked={draft.isFileOptional === true}

@@ -34,7 +34,7 @@ export interface FeedItem {
   readonly mappedParts?: MappedParts;
   /** In the order of their pages. Empty if the export has none, which says nothing about those that the record has. */
   readonly files: readonly ExportFile[];
-  /** The export has the images of other old records, but no longer that of this one. */
+  /** The export repeats the files of its rows, and has none for this one. */
   readonly isImageWithheld?: boolean;
   /** The export lacks the record, or says that it is deleted. Only its number is given. */
   readonly isRemoved: boolean;
@@ -61,7 +61,7 @@ export type Comparison =
       readonly kind: "same";
       /** Whether the record is the feed's, and is not removed. Only such a record can vanish. */
       readonly isFollowed: boolean;
-      /** The public gets an image of the record, and the item has none. */
+      /** The item lacks the record's file, and no one has accepted that. */
       readonly lacksImage?: boolean;
       /** The record is erased, so an alarm must not keep its item. */
       readonly isErased?: boolean;

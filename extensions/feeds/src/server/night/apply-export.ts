@@ -12,7 +12,6 @@ import {
   refuse,
   storeFiles,
 } from "./night-context.ts";
-import type { ProgressReporter } from "./night-progress.ts";
 
 export type Different = Extract<Comparison, { kind: "different" }>;
 
@@ -28,6 +27,8 @@ export interface NightRun extends FormerReadings {
   readonly unmerged?: ReadonlySet<string>;
   /** A folder or an archive of the export was not read, so what the export lacks may lie there. */
   readonly isPartial: boolean;
+  /** A row that comes without its record's file has lost that file. */
+  readonly repeatsFiles: boolean;
   /** It is a full export, and no other was written after it. */
   readonly isRewritten: boolean;
   readonly backlog: Backlog | undefined;
@@ -73,10 +74,6 @@ export function mayPassAsCorrection(candidate: ComparedCandidate, isOlder: boole
 export const toCached = ({ fingerprint }: Candidate, { lacksImage }: Pick<Different, "lacksImage">): string =>
   lacksImage ? markImageless(fingerprint) : fingerprint;
 
-/** A night that is resumed finds its own new records. */
-const wasAddedBy = ({ startSize }: StoredNight, comparison: Comparison): boolean =>
-  comparison.kind === "same" && comparison.written?.as === "added" && comparison.written.entryIndex >= startSize;
-
 /** Groups whose files are stored together. */
 function* groupForStoring(candidates: readonly Candidate[]): Generator<Candidate[]> {
   let group: Candidate[] = [];
@@ -96,9 +93,8 @@ async function addRecords(
   context: NightContext,
   candidates: readonly Candidate[],
   backlog: Backlog | undefined,
-  progress: ProgressReporter | undefined,
 ): Promise<void> {
-  const { target, scratch, tally, signal } = context;
+  const { target, scratch, tally, progress, signal } = context;
   const ready: (Candidate & { readonly item: ItemToWrite })[] = [];
   for (const group of groupForStoring(candidates)) {
     signal.throwIfAborted();
@@ -174,16 +170,10 @@ async function sortDifference(context: NightContext, run: NightRun, candidate: C
   else scratch.push(alarmKindOf(candidate), candidate);
 }
 
-/**
- * Returns how many of the rows came with the files that their records have.
- * @param isFirstPass sets rows without their images aside, since only the whole export shows what that means
- */
-async function applyPage(
-  context: NightContext,
-  run: NightRun,
-  page: readonly Candidate[],
-  isFirstPass = false,
-): Promise<number> {
+const withLostFile = (candidate: Candidate): Candidate =>
+  candidate.item.files.length > 0 ? candidate : { ...candidate, item: { ...candidate.item, isImageWithheld: true } };
+
+async function applyPage(context: NightContext, run: NightRun, page: readonly Candidate[]): Promise<void> {
   const { definition, target, scratch, tally } = context;
   const { single = [], twice = [] } = Object.groupBy(page, ({ item }) =>
     scratch.isRepeated(item.record.number) ? "twice" : "single",
@@ -191,23 +181,17 @@ async function applyPage(
   for (const candidate of twice) refuse(context, candidate, { code: "twice" });
   const rows = await compareRows(
     target,
-    single,
+    run.repeatsFiles ? single.map(withLostFile) : single,
     run,
     ({ candidate, comparison }) =>
       comparison.kind === "different" && run.knownAlarms.has(differenceOf({ ...candidate, comparison })),
   );
   const absent: Candidate[] = [];
-  let sameFileCount = 0;
   for (const { candidate, comparison } of rows) {
     const { number } = candidate.item.record;
     const isWatched = comparison.kind === "different" || (comparison.kind === "same" && comparison.isFollowed);
-    if (isFirstPass && isWatched && scratch.readFingerprint(number) === undefined) scratch.push("found", number);
-    const hasSameFiles =
-      comparison.kind === "same" ||
-      (comparison.kind === "different" && !comparison.isFirstFile && !hasFileDifference(comparison.differences));
-    if (hasSameFiles && candidate.item.files.length > 0 && !wasAddedBy(run.night, comparison)) sameFileCount += 1;
-    if (isFirstPass && "lacksImage" in comparison && comparison.lacksImage) scratch.push("imageless", candidate);
-    else if (comparison.kind === "different") await sortDifference(context, run, { ...candidate, comparison });
+    if (isWatched && scratch.readFingerprint(number) === undefined) scratch.push("found", number);
+    if (comparison.kind === "different") await sortDifference(context, run, { ...candidate, comparison });
     else if (comparison.kind === "refused")
       refuse(context, candidate, candidate.doubt === undefined ? comparison.refusal : { code: candidate.doubt });
     else if (comparison.kind === "same") {
@@ -223,57 +207,27 @@ async function applyPage(
       refuse(context, candidate, { code: "file_missing" });
     else absent.push(candidate);
   }
-  const progress = isFirstPass ? context.progress : undefined;
-  progress?.addCompared(page.length - absent.length);
-  await addRecords(context, absent, run.backlog, progress);
-  return sameFileCount;
-}
-
-/**
- * Whether the office has withheld the images that its export lacks. An export that repeats no old image, or only a small part of
- * them, has just the new ones, or has lost its folder.
- */
-export function areImagesWithheld(missingCount: number, sameFileCount: number): boolean {
-  return sameFileCount > 0 && missingCount <= Math.max(sameFileCount, 20);
-}
-
-async function applyImageless(context: NightContext, run: NightRun, sameFileCount: number): Promise<void> {
-  const { scratch, tally, signal } = context;
-  const cachedCount = scratch.countOf("still-imageless");
-  const isImageWithheld =
-    !run.isOlder && !run.isPartial && areImagesWithheld(scratch.countOf("imageless") + cachedCount, sameFileCount);
-  if (!isImageWithheld) tally.counts.unchanged += cachedCount;
-  for (const list of isImageWithheld ? (["imageless", "still-imageless"] as const) : (["imageless"] as const))
-    for (const page of scratch.readPages<Candidate>(list, pageSize)) {
-      signal.throwIfAborted();
-      await applyPage(
-        context,
-        run,
-        page.map((candidate) => ({ ...candidate, item: { ...candidate.item, isImageWithheld } })),
-      );
-    }
+  context.progress?.addCompared(page.length - absent.length);
+  await addRecords(context, absent, run.backlog);
 }
 
 /**
  * Adds the new records, and fills the scratch's lists of corrections and of each kind of alarm. Vanished records are
  * not compared yet.
- * @param cachedFileCount as `Survey.sameFileCount`
  */
-export async function applyExport(context: NightContext, run: NightRun, cachedFileCount: number): Promise<void> {
+export async function applyExport(context: NightContext, run: NightRun): Promise<void> {
   const { definition, scratch, signal } = context;
   if (definition.mapping.scope === "full" && !run.isOlder && !run.isPartial)
     for (const number of scratch.listUnseen()) {
       const removal = createRemoval(context, number);
       scratch.push(run.knownAlarms.has(removal.fingerprint) ? "candidates" : "vanished", removal);
     }
-  let sameFileCount = cachedFileCount;
   context.progress?.startTaking(scratch.countOf("candidates"));
   for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
     signal.throwIfAborted();
-    sameFileCount += await applyPage(context, run, page, true);
+    await applyPage(context, run, page);
   }
   context.progress?.startFinishing();
-  await applyImageless(context, run, sameFileCount);
 }
 
 /** @param mustWait whether a marked row is treated like an unmarked one */

@@ -2,14 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StoredAlarm } from "../store/feed-store.ts";
-import {
-  alarmKindOf,
-  areImagesWithheld,
-  type ComparedCandidate,
-  type Different,
-  mayPassAsCorrection,
-  standsFor,
-} from "./apply-export.ts";
+import { alarmKindOf, type ComparedCandidate, type Different, mayPassAsCorrection, standsFor } from "./apply-export.ts";
 import { hasManyNewRecords } from "./take-night.ts";
 
 const item = { record: { number: "1", holders: [] }, files: [], isRemoved: false, fingerprint: "a" };
@@ -49,13 +42,6 @@ test("a rejection stands for its difference, unless the person has decided somet
 
 test("a changed file names the alarm, whatever else has changed", () => {
   assert.equal(alarmKindOf(markedChange({ differences: [field, { part: "file" }] })), "file");
-});
-
-test("missing images are withheld only if the export repeats the other old ones", () => {
-  assert.equal(areImagesWithheld(2, 1), true);
-  assert.equal(areImagesWithheld(300, 100_000), true);
-  assert.equal(areImagesWithheld(2, 0), false);
-  assert.equal(areImagesWithheld(100_000, 300), false);
 });
 
 test("a large export is no backlog if only the cache lacks its records", async () => {

@@ -5,7 +5,7 @@ import { findRefusalNight, type RefusalEntry, type RefusalList, saveRefusalList 
 import { type LateResult, updateHeldRows } from "./late-files.ts";
 import type { NightContext } from "./night-context.ts";
 import { settleRefusals } from "./night-refusals.ts";
-import type { Survey } from "./survey-export.ts";
+import type { Survey, SurveyRequest } from "./survey-export.ts";
 
 /** An export that lacks a table, and that later ones have passed. */
 export interface IncompleteExport {
@@ -19,7 +19,7 @@ export interface NightEnd {
   /** With its result. */
   readonly night: StoredNight;
   readonly earlierNights: readonly StoredNight[];
-  readonly earlier: RefusalList;
+  readonly earlier: RefusalList & Pick<SurveyRequest, "flagged">;
   readonly survey: Survey;
   readonly late: LateResult;
   /** Whether it had no tables of its own. */
@@ -130,7 +130,11 @@ export async function endNight(context: NightContext, end: NightEnd): Promise<St
     },
     Date.parse(night.startedAt),
   );
-  return saveRefusalList(store, definition.name, { entries, heldRows }, async (summary) => {
+  // The flag of a refused row has excused nothing yet.
+  const refusedNumbers = new Set(refused.map(({ number }) => number));
+  const isSpent = (number: string): boolean => !refusedNumbers.has(number) || earlier.flagged?.has(number) !== false;
+  const flagged = isNewest ? [...survey.flagged].filter(isSpent) : undefined;
+  return saveRefusalList(store, definition.name, { entries, heldRows, flagged }, async (summary) => {
     const ended = { ...night, refusals: summary };
     await store.putNight(definition.name, ended, night.state === "unreadable" ? [] : tally.lines);
     return ended;

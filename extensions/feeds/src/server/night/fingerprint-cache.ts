@@ -16,7 +16,7 @@ import type { NightContext } from "./night-context.ts";
 
 const linesPerWrite = 1000;
 
-/** What is cached for a row whose image was merely left out. A later export may show that the image is withheld. */
+/** What is cached for a row whose file was merely left out. A later export may show that the file is lost. */
 export const markImageless = (fingerprint: string): string => `-${fingerprint}`;
 export const isImageless = (cached: string): boolean => cached.startsWith("-");
 

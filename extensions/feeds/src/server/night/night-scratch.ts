@@ -12,8 +12,6 @@ export type ListName =
   | FeedAlarm["kind"]
   | `${"withdrawn" | "other" | "uncovered"} ${FeedAlarm["kind"]}`
   | `${"accepted" | "done"} ${string}`
-  | "imageless"
-  | "still-imageless"
   | "repeated-alarms";
 
 export interface NightScratch extends Disposable {

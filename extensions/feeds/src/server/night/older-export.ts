@@ -2,7 +2,7 @@
 import { sortNaturally } from "@attestry/intake/feed";
 import type { StoredNight } from "../store/feed-store.ts";
 
-type NightFacts = Pick<StoredNight, "name" | "exportedAt" | "digest" | "set" | "writtenAtMs">;
+type NightFacts = Pick<StoredNight, "name" | "exportedAt" | "digest" | "tablesDigest" | "set" | "writtenAtMs">;
 
 export interface ExportKind {
   readonly isFull: boolean;
@@ -21,12 +21,18 @@ export const findLastSet = (nights: readonly StoredNight[]): string | undefined 
 export const isEarlierSet = (set: string, other: string): boolean =>
   set !== other && sortNaturally([other, set])[0] === set;
 
+/** Whether both nights have read the same tables, written at the same time. Their other files may differ. */
+export const isSameExport = (night: NightFacts, other: NightFacts): boolean =>
+  night.tablesDigest !== undefined &&
+  night.tablesDigest === other.tablesDigest &&
+  night.writtenAtMs === other.writtenAtMs;
+
 export function isOlderExport(night: NightFacts, earlierNights: readonly StoredNight[], kind: ExportKind): boolean {
   const lastSet = findLastSet(earlierNights);
   if (night.set && lastSet) return isEarlierSet(night.set, lastSet);
   const taken = earlierNights.filter(({ state }) => state === "taken");
   const last = taken.at(-1);
-  if (last === undefined || last.digest === night.digest) return false;
+  if (last === undefined || last.digest === night.digest || isSameExport(last, night)) return false;
   // A full export that was written anew says what the office has now, even if that is what it once had: deleting the
   // newest record leads there. Only a copy of an earlier night is older.
   const isCopy = ({ name, writtenAtMs }: StoredNight): boolean =>

@@ -2,7 +2,13 @@
 import { createHash } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { OldRecord } from "@attestry/core/client";
-import { type BadRow, type ExportedRecord, readExport, type TableFaultCode } from "@attestry/intake/feed";
+import {
+  type BadRow,
+  type ExportedRecord,
+  listValueColumns,
+  readExport,
+  type TableFaultCode,
+} from "@attestry/intake/feed";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { ExportFile, MappedParts } from "../model/feed-target.ts";
 import type { SourceFile, Unread } from "../sources/export-source.ts";
@@ -23,6 +29,8 @@ export interface SurveyRequest {
   /** With `addsOnly`: the numbers that were refused then, so that these tables still have their news. */
   readonly unmerged: ReadonlySet<string>;
   readonly heldRows: readonly HeldRow[];
+  /** From `readFlagged`. */
+  readonly flagged: ReadonlySet<string> | undefined;
   /** Whether an earlier night's row has named that archive as its file. */
   wasOwnFile(archive: Unread): boolean;
 }
@@ -34,12 +42,16 @@ export interface Survey {
   readonly tablesDigest: string;
   /** When the newest table was written, in milliseconds of Unix time. */
   readonly exportedAtMs: number;
+  /** When the oldest required table was written. */
+  readonly completeAtMs: number;
   /** When any of its files last changed, in the same unit. */
   readonly changedAtMs: number;
   /** How many of its records the scratch does not list as followed. At most that many are new. */
   readonly unknownCount: number;
-  /** How many rows the cache has shown to be unchanged, together with their files. */
-  readonly sameFileCount: number;
+  /** Whether a row must come with its record's files. */
+  readonly repeatsFiles: boolean;
+  /** The numbers of the records whose correction flag is set after this export. */
+  readonly flagged: ReadonlySet<string>;
   /** Set if a table does not fit the mapping. Nothing was set aside then. */
   readonly missingColumn?: { readonly file: string; readonly column: string };
   /** Set if a file is no table that can be read. Nothing was set aside then either. */
@@ -59,6 +71,8 @@ export interface Survey {
 const yieldInterval = 64;
 const comparedAtOnce = 500;
 const maxUnread = 100;
+/** Until the settings say whether exports repeat files, at most this many missing ones raise alarms. */
+const maxUnaskedLosses = 20;
 
 /** The order of rows does not count. */
 function encodeRecord({
@@ -96,7 +110,13 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
   let changedAtMs = 0;
   let count = 0;
   let unknownCount = 0;
-  let sameFileCount = 0;
+  let hasRepeatedFile = false;
+  let omittedCount = 0;
+  const flagged = new Set(request.flagged);
+  // A flag without a column is the agency's choice that every change is a correction.
+  const canClearFlags = mapping.tables.some(({ correction }) => listValueColumns(correction).length > 0);
+  const expectsFiles = (): boolean =>
+    definition.repeatsFiles ?? (mapping.scope === "full" && omittedCount <= maxUnaskedLosses);
 
   async function describe(path: string): Promise<SourceFile | undefined> {
     const file = await source.describe(path);
@@ -144,7 +164,8 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
     const candidate = {
       ...toReading(record, files),
       row,
-      isCorrection,
+      // A flag excuses one change, and then nothing until it has been cleared.
+      isCorrection: isCorrection && request.flagged?.has(record.number) === false,
       lacksFile,
       ...(isDoubtful && { doubt: doubt.code }),
       ...(formerRecord && { former: { ...toReading(formerRecord, files), keepsCommonText } }),
@@ -207,11 +228,15 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
       if (knownFingerprint === undefined) unknownCount += 1;
       const candidate = result.isDeleted ? createRemoval(context, number, result.row) : await toCandidate(result);
       if (candidate === undefined) continue;
-      if (isFirst && knownFingerprint === candidate.fingerprint) {
-        tally.counts.unchanged += 1;
-        if (candidate.item.files.length > 0) sameFileCount += 1;
-      } else if (isFirst && knownFingerprint === markImageless(candidate.fingerprint))
-        scratch.push("still-imageless", candidate);
+      if (result.isCorrection && canClearFlags) flagged.add(number);
+      else flagged.delete(number);
+
+      const hasFiles = candidate.item.files.length > 0;
+      const isSame = knownFingerprint === candidate.fingerprint;
+      if (isSame) hasRepeatedFile ||= hasFiles;
+      else if (knownFingerprint !== undefined && !hasFiles) omittedCount += 1;
+      const isStillOmitted = !expectsFiles() && knownFingerprint === markImageless(candidate.fingerprint);
+      if (isFirst && (isSame || isStillOmitted)) tally.counts.unchanged += 1;
       else if (!areNamesMissing && !request.addsOnly) scratch.push("candidates", candidate);
       else if (unsorted.push(candidate) === comparedAtOnce) await sortByExistence(unsorted.splice(0), areNamesMissing);
     }
@@ -243,9 +268,11 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
     digest: hashText(digest.digest("hex")),
     tablesDigest,
     exportedAtMs: found?.exportedAtMs ?? 0,
+    completeAtMs: found?.completeAtMs ?? 0,
     changedAtMs,
     unknownCount,
-    sameFileCount,
+    repeatsFiles: definition.repeatsFiles ?? (hasRepeatedFile && expectsFiles()),
+    flagged,
     unread: [...unread.values().take(maxUnread)],
     hiding: [...hiding].filter(({ path }) => unread.has(path)),
     ownArchives: passedOver.filter(({ path }) => !unread.has(path)),

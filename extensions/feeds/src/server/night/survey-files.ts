@@ -18,6 +18,8 @@ export interface ExportTables {
   readonly tables: ReadonlyMap<string, SourceFile>;
   /** When the newest was written, in milliseconds of Unix time. */
   readonly exportedAtMs: number;
+  /** When the oldest required table was written. A table in several files is as new as the newest of them. */
+  readonly completeAtMs: number;
 }
 
 /** A table with a header and no row is shorter, even as a workbook. */
@@ -52,15 +54,20 @@ export async function findTables(
     if (table === undefined) return { name: source.name, code: "no_table", file: path };
     tables.set(path, table);
   }
-  const exportedAtMs = Math.max(...tables.values().map(({ modifiedAtMs }) => modifiedAtMs));
+  const times = tableFiles.map((paths) => Math.max(...paths.map((path) => tables.get(path)?.modifiedAtMs ?? 0)));
+  const exportedAtMs = Math.max(...times);
+  const completeAtMs = Math.min(...times.filter((_, index) => !mapping.tables[index]?.isOptional));
   if (mapping.doneFile !== undefined) {
     const doneFiles = await Array.fromAsync(mappedPaths.filter(createFileMatcher(mapping.doneFile)), source.describe);
     // If the folder is overwritten each night, the `doneFile` of the night before is still there. So the file counts
-    // only if it is at least as new as the tables.
-    if (!doneFiles.some((file) => file !== undefined && file.modifiedAtMs >= exportedAtMs))
+    // only if it is at least as new as the tables, or is in their archive.
+    const archive = source.findArchive(tableFiles[0]?.[0] ?? "");
+    const isCurrent = ({ path, modifiedAtMs }: SourceFile): boolean =>
+      modifiedAtMs >= exportedAtMs || (archive !== undefined && source.findArchive(path) === archive);
+    if (!doneFiles.some((file) => file !== undefined && isCurrent(file)))
       return { name: source.name, code: "no_done_file", file: mapping.doneFile };
   }
-  return { tableFiles, tables, exportedAtMs };
+  return { tableFiles, tables, exportedAtMs, completeAtMs };
 }
 
 /** Whether a further table that must name the parties has no row at all. @throws as `readExport` */

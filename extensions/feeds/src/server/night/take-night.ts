@@ -10,7 +10,7 @@ import type { Waiting } from "../sources/find-exports.ts";
 import { findLastDecidedSize, listRepeatedNights, precedesAcceptance } from "../store/accepted-groups.ts";
 import { type FeedPast, readFeedPast } from "../store/feed-past.ts";
 import type { StoredNight } from "../store/feed-store.ts";
-import { entryIdOf, findRefusalNight, listUnmerged, readRefusalList } from "../store/refusal-list.ts";
+import { entryIdOf, findRefusalNight, listUnmerged, readFlagged, readRefusalList } from "../store/refusal-list.ts";
 import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
 import { type DifferingRow, isTooMany } from "./classify-difference.ts";
 import { findGoneDifferences, listKnownAlarms, shortenGroups } from "./earlier-alarms.ts";
@@ -24,16 +24,18 @@ import type { Candidate, NightContext } from "./night-context.ts";
 import { createRefusalCollector } from "./night-refusals.ts";
 import { type NightScratch, openNightScratch } from "./night-scratch.ts";
 import { createNightTally } from "./night-tally.ts";
-import { isOlderExport } from "./older-export.ts";
+import { isOlderExport, isSameExport } from "./older-export.ts";
 import { createAlarmRaiser } from "./raise-alarms.ts";
 import { type Survey, type SurveyRequest, surveyExport } from "./survey-export.ts";
 
 export interface NightDeps
   extends Omit<NightContext, "scratch" | "tally" | "refusals" | "hashText">,
-    Omit<SurveyRequest, "heldRows" | "unmerged" | "wasOwnFile">,
+    Omit<SurveyRequest, "heldRows" | "flagged" | "unmerged" | "wasOwnFile">,
     Pick<StoredNight, "set" | "place"> {
   /** The export is not taken again if one of these nights had the same tables. */
   readonly sameNights?: readonly StoredNight[] | undefined;
+  /** It is also taken again if only its files have changed. */
+  readonly isNewestSet?: boolean;
   /** It lay in the folder together with the feed's first export. */
   readonly isBacklog?: boolean | undefined;
   /** What lies beside the export, and is not read. */
@@ -76,7 +78,7 @@ async function loadFollowed(context: NightContext, cachePath: string, past: Feed
 async function startSurvey(deps: NightDeps, scratch: NightScratch) {
   const { store, definition } = deps;
   const past = await readFeedPast(store, definition.name);
-  const earlier = await readRefusalList(store, past.nights);
+  const earlier = { ...(await readRefusalList(store, past.nights)), flagged: await readFlagged(store, past.nights) };
   const hashText = await store.loadHasher();
   const refusals = createRefusalCollector(earlier.entries, hashText);
   const context: NightContext = { ...deps, scratch, tally: createNightTally(), refusals, hashText };
@@ -89,7 +91,7 @@ async function startSurvey(deps: NightDeps, scratch: NightScratch) {
   );
   const wasOwnFile = ({ code, path, size }: Unread): boolean =>
     ownFiles.get(entryIdOf(hashText, code, path)) === entryIdOf(hashText, size);
-  const survey = await surveyExport(context, { ...deps, heldRows: earlier.heldRows, unmerged, wasOwnFile });
+  const survey = await surveyExport(context, { ...deps, ...earlier, unmerged, wasOwnFile });
   const isChanging = !("code" in survey) && survey.changedAtMs > (deps.quietSinceMs ?? Number.POSITIVE_INFINITY);
   const changing: Waiting = { name: deps.source.name, code: "changing" };
   return { context, past, earlier, unmerged, followedCount, survey: isChanging ? changing : survey };
@@ -124,11 +126,15 @@ function describeNight(deps: NightDeps, { hashText }: NightContext, survey: Surv
   const { definition, source, store, signature, now } = deps;
   const { digest, exportedAtMs } = survey;
   const idOf = (...facts: unknown[]): string => hashText(JSON.stringify(facts)).slice(0, 32);
+  // A date in the future must not make every later export look older.
+  const toPastTime = (timeMs: number): string => toIsoTime(Math.min(Math.floor(timeMs / 1000), now()));
+  const isSuperseded = (night: StoredNight): boolean =>
+    past.nights.findLast((other) => isSameExport(other, night))?.digest !== night.digest;
   let id = idOf("night", definition.hash, source.name, signature, exportedAtMs, digest);
   const nightsById = new Map(past.nights.map((night) => [night.id, night]));
   for (let night = nightsById.get(id); night !== undefined; night = nightsById.get(id)) {
     const nextId = idOf("again", id);
-    if (!nightsById.has(nextId) && !precedesAcceptance(night, past)) break;
+    if (!nightsById.has(nextId) && !precedesAcceptance(night, past) && !isSuperseded(night)) break;
     id = nextId;
   }
   return (
@@ -136,8 +142,8 @@ function describeNight(deps: NightDeps, { hashText }: NightContext, survey: Surv
       id,
       name: source.name,
       state: "running",
-      // A date in the future must not make every later export look older.
-      exportedAt: toIsoTime(Math.min(Math.floor(exportedAtMs / 1000), now())),
+      exportedAt: toPastTime(exportedAtMs),
+      completeAt: toPastTime(survey.completeAtMs),
       startedAt: toIsoTime(now()),
       counts: createNightTally().counts,
       startSize: store.readLogSize(),
@@ -165,10 +171,10 @@ export async function takeLateFiles(deps: NightDeps): Promise<StoredNight | Wait
   const { context, past, earlier, survey } = await startSurvey({ ...deps, tablePaths: [] }, scratch);
   if ("code" in survey) return survey;
   if (survey.lateRows.length === 0) return undefined;
-  const { exportedAt, digest = "", set } = last;
+  const { exportedAt, completeAt, digest = "", set } = last;
   const own = describeNight(deps, context, survey, past);
   if (own.state !== "running") return undefined;
-  const night = { ...own, exportedAt, digest, set };
+  const night = { ...own, exportedAt, completeAt, digest, set };
   if (!past.nights.includes(own)) await store.putNight(definition.name, night);
   const late = await completeRecords(context, survey.lateRows);
   return await endNight(context, {
@@ -190,7 +196,8 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   const { tally, hashText } = context;
   if ("code" in survey) return survey;
   const sameNight = deps.sameNights?.findLast(({ tablesDigest }) => tablesDigest === survey.tablesDigest);
-  const night = sameNight ?? describeNight(deps, context, survey, past);
+  const hasOtherFiles = deps.isNewestSet && sameNight?.digest !== survey.digest;
+  const night = sameNight !== undefined && !hasOtherFiles ? sameNight : describeNight(deps, context, survey, past);
   if (night.state !== "running") return night;
 
   const repeatedNights = listRepeatedNights(night, past);
@@ -237,13 +244,14 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
     isOlder,
     unmerged,
     isPartial,
+    repeatsFiles: survey.repeatsFiles && !isOlder && !isPartial,
     isRewritten,
     backlog,
     knownAlarms,
     onKnownAlarm: raiser.repeat,
     ...findFormerReadings(definition, past.nights),
   };
-  await applyExport(context, run, survey.sameFileCount);
+  await applyExport(context, run);
   if (!isOlder && !isPartial) await addUnlistedVanished(context, night, lastTaken);
   // If a table of names is cut short, rows that are marked as corrections change too. So when there are too many
   // new changes, marked rows are treated like all other changes.

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import type { OldRecord } from "@attestry/core/client";
-import { parseProfile, referenceLinkKind, removedState } from "@attestry/core/internal/register";
+import { parseProfile, referenceLinkKind, removedState, rewriteMark } from "@attestry/core/internal/register";
 import { parseRules, partyOf, type RecordState, type Step } from "@attestry/core/register";
 import { testSigner } from "../../../../../packages/core/test-kit/log.ts";
 import { registerKinds } from "../../../../../packages/registers/src/kinds/register-kinds.ts";
@@ -202,9 +202,23 @@ testCases("a late file", (given: Case) => summarize({ ...sameRow, files: ["new"]
 });
 
 const withheld: Case = { register: instruments, item: { fingerprint: "row", isImageWithheld: true } };
-testCases("an image that the export withholds", summarize, {
+const lostFile: Case = { ...sameRow, item: { fingerprint: "row", isImageWithheld: true } };
+const acceptedLoss = stepOf("feed-change", { instruments: ["row", rewriteMark] });
+const withholding = stepOf("feed-change", { ...setting("copy", "withheld"), instruments: ["row"] });
+testCases("a file that the export has lost", summarize, {
   "is a difference if it is public": [{ ...withheld, before: { copy: "whole" } }, "allowed: withheld"],
-  "is none otherwise": [{ ...withheld, before: { copy: "withheld" } }, "same"],
+  "also if it is not": [{ ...withheld, before: { copy: "withheld" } }, "allowed: withheld"],
+  "also for a birth": [lostFile, "allowed: withheld"],
+  "not if the record never had one": [{ ...lostFile, steps: [stepOf("feed-entry", { instruments: ["row"] })] }, "same"],
+  "not once the loss is accepted": [{ ...lostFile, steps: [entry, acceptedLoss] }, "same"],
+  "nor once the image is withheld for it": [
+    { ...withheld, before: { copy: "withheld" }, steps: [entry, withholding] },
+    "same",
+  ],
+  "again after another file": [{ ...lostFile, steps: [entry, acceptedLoss, entry] }, "allowed: withheld"],
+  "not after an erasure": [{ ...lostFile, erasedValue: "Ines" }, "same"],
+  "not if it is sealed": [{ ...lostFile, steps: [entry, stepOf("adopt")] }, "same"],
+  "but the file of an adoption is watched": [{ ...lostFile, ...adopted }, "allowed: withheld"],
 });
 
 const discharge: Case = { register: instruments, before: { kind: "military-discharge" } };

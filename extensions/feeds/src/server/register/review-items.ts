@@ -15,6 +15,7 @@ import { findRecordFault, type ImportRefusal, readComparisons } from "@attestry/
 import { anonymousViewer, decryptNames, findSeals, readVisibility } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
 import type { Comparison, ItemToWrite } from "../model/feed-target.ts";
+import { firstMatch } from "../model/first-match.ts";
 import { adoptionStepName, findAdoption, repeatsOriginal } from "./adoption.ts";
 import { mayUndoCorrection } from "./clerk-corrections.ts";
 import {
@@ -30,7 +31,7 @@ import { hasLostScan, mayRestoreErasedPaper } from "./erased-papers.ts";
 import { allowsFeedStep, defaultStateOf } from "./feed-rules.ts";
 import { isImportedRow } from "./imported-row.ts";
 import { listFileHashes } from "./stored-files.ts";
-import { hasWithdrawn, lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
+import { hasFedFile, hasPublicImage, hasWithdrawn, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
 
 export interface Review {
   readonly comparison: Comparison;
@@ -89,13 +90,6 @@ async function mayShowMore(
   );
 }
 
-function readFeedHistory(history: readonly HistoryStep[]) {
-  const steps = history.filter(({ origin }) => origin === "feed");
-  const rows = steps.flatMap(({ sources }) => sources);
-  const fileLists = steps.flatMap(({ documents }) => documents.join() || []);
-  return { lastStep: (steps.at(-1) ?? history[0]) as HistoryStep, rows, fileLists };
-}
-
 /** Whether a clerk has added the record's scan, or has filed the judge's document of an order. */
 function hasOwnPaper(rules: Rules, history: readonly HistoryStep[]): boolean {
   return history.some(
@@ -112,105 +106,168 @@ function affectsKey({ holders, entries }: RecordState, delta: RecordDelta | unde
   return affected.some(({ party }) => party !== undefined && !isByName(party));
 }
 
-async function reviewOwn(
-  context: ReadContext,
-  rules: Rules,
-  {
-    stored,
-    history,
-    mappedFields,
-  }: { stored: StoredRecord; history: readonly HistoryStep[]; mappedFields: readonly string[] },
-  item: ItemToWrite,
-): Promise<Review> {
-  const { reader } = context;
-  const { register, number, state } = stored.record;
-  const { lastStep, rows, fileLists } = readFeedHistory(history);
+/** A record that the feed follows, and its item in an export. */
+interface Subject {
+  readonly context: ReadContext;
+  readonly rules: Rules;
+  readonly stored: StoredRecord;
+  readonly history: readonly HistoryStep[];
+  readonly item: ItemToWrite;
+}
+
+const namesFileIn = (steps: readonly HistoryStep[], hash: string): boolean =>
+  steps.some((step) => namesFile(step, hash));
+
+/** Compares the item's hashes with those in the record's steps. Most items need nothing more. */
+async function gatherFacts(subject: Subject) {
+  const { context, rules, stored, history, item } = subject;
   const firstStep = history[0] as HistoryStep;
+  const steps = history.filter(({ origin }) => origin === "feed");
   const isImported = firstStep.origin !== "feed";
+
+  const rows = steps.flatMap(({ sources }) => sources);
   if (isImported && item.fingerprint !== rows.at(-1) && (await isImportedRow(context, rules, stored, firstStep, item)))
     rows.unshift(item.fingerprint);
+
   const hashes = await listFileHashes(context, rules, item.files);
   const files = hashes.join();
+  const fileLists = steps.flatMap(({ documents }) => documents.join() || []);
   const awaitsFiles = fileLists.length === 0;
-  const isNamedIn = (steps: readonly HistoryStep[]) => (hash: string) => steps.some((step) => namesFile(step, hash));
-  const hasOtherFiles = awaitsFiles ? !hashes.every(isNamedIn(history)) : files !== "" && files !== fileLists.at(-1);
-  const hasOtherRow = item.fingerprint !== rows.at(-1);
+
+  const { register, number, state } = stored.record;
   const isRemoved = state === removedState;
-  const writtenAs = ({ entry: "added", correction: "corrected" } as const)[lastStep.feedKind as "entry"];
-  const written = writtenAs && { entryIndex: lastStep.entry, as: writtenAs };
-  const lacksImage = lacksPublicImage(rules, stored, item);
-  const isImageWithheld = lacksImage && item.isImageWithheld === true;
-  const same: Review = {
-    comparison: {
-      kind: "same",
-      isFollowed: !isRemoved && !item.isRemoved,
-      written,
-      lacksImage,
-      isJustSealed: lastStep.parsedStep.name === adoptionStepName,
-    },
+  const seal = findSeals(context, stored.record, history).at(-1);
+  const isErased = (await context.reader.listErasures(register, number)).length > 0;
+  // The agency is expected to delete a file that was erased, shielded or sealed here.
+  const hasFile = hasPublicImage(rules, stored) || (!isErased && hasFedFile(history.slice(seal)));
+  return {
+    ...subject,
+    hashes,
+    seal,
+    isImported,
+    isRemoved,
+    isErased,
+    awaitsFiles,
+    lastStep: steps.at(-1) ?? firstStep,
+    hasOtherRow: item.fingerprint !== rows.at(-1),
+    hasOtherFiles: awaitsFiles
+      ? !hashes.every((hash) => namesFileIn(history, hash))
+      : files !== "" && files !== fileLists.at(-1),
+    hasKnownRow: rows.includes(item.fingerprint),
+    hasKnownFiles: files === "" || fileLists.includes(files),
+    lacksImage: hasFile && files === "" && !isRemoved && !item.isRemoved,
   };
-  if (item.isRemoved ? isRemoved : !hasOtherRow && !hasOtherFiles && !isImageWithheld) return same;
-  const isErased = (await reader.listErasures(register, number)).length > 0;
-  // A record that was erased on an order is expected to vanish from the office's system too.
-  if (item.isRemoved && isErased && Object.values(stored.values).every((value) => value === undefined))
-    return { comparison: { kind: "same", isFollowed: false } };
-  let obstacle: FeedObstacle["code"] | undefined = isErased && !item.isRemoved ? "erased" : undefined;
-  if (isSignedByParty(context, rules, history)) obstacle ??= "signed";
+}
+
+type Facts = Awaited<ReturnType<typeof gatherFacts>>;
+
+function compareValues({ rules, stored, item, hasOtherRow, isRemoved }: Facts) {
   const delta =
     hasOtherRow && !item.isRemoved
-      ? compareRecord(withMappedParts(stored, rules, item), item.record, mappedFields)
+      ? compareRecord(withMappedParts(stored, rules, item), item.record, item.emptyFields ?? [])
       : undefined;
-  const differences: FeedDifference[] = [...(delta?.differences ?? [])];
-  if (item.record.state !== undefined && stateOfWord(rules, item.record.state) !== state && hasOtherRow && !isRemoved)
-    differences.push({ part: "state", before: state, after: item.record.state });
-  const seal = findSeals(context, stored.record, history).at(-1);
-  const sealedSteps = history.slice(0, seal ?? 0);
-  const hasSealedFile = hasOtherFiles && hashes.some(isNamedIn(sealedSteps));
-  if (hasSealedFile || (await repeatsOriginal(context, sealedSteps, differences))) obstacle ??= "erased";
-  if (hasOtherFiles && (await mayRestoreErasedPaper(context, stored.record, history, hashes))) obstacle ??= "erased";
-  if (hasOtherFiles && (await hasLostScan(context, register, item))) obstacle ??= "erased";
-  const isWithdrawing = await mayWithdraw(context, rules, stored, differences);
+  const values: FeedDifference[] = [...(delta?.differences ?? [])];
+  const [before, after] = [stored.record.state, item.record.state];
+  if (after !== undefined && stateOfWord(rules, after) !== before && hasOtherRow && !isRemoved)
+    values.push({ part: "state", before, after });
+  return { delta, values };
+}
+
+async function restoresSealedOrErased(facts: Facts, values: readonly FeedDifference[]): Promise<boolean> {
+  const { context, stored, history, item, hashes } = facts;
+  const sealedSteps = history.slice(0, facts.seal ?? 0);
+  if (await repeatsOriginal(context, sealedSteps, values)) return true;
+  return (
+    facts.hasOtherFiles &&
+    (hashes.some((hash) => namesFileIn(sealedSteps, hash)) ||
+      (await mayRestoreErasedPaper(context, stored.record, history, hashes)) ||
+      (await hasLostScan(context, stored.record.register, item)))
+  );
+}
+
+/** @param isLocked whether the record is no longer the feed's to change */
+function listDifferences(facts: Facts, values: readonly FeedDifference[], isLocked: boolean) {
+  const { rules, stored, history, item, seal, isImported, hasOtherFiles } = facts;
   // Which parts differ could tell what was erased or sealed.
-  if (obstacle !== undefined && differences.length > 0) differences.splice(0, differences.length, { part: "record" });
-  if (item.isRemoved || isRemoved) differences.push({ part: "record" });
-  const lacksFiles = hasOtherFiles && awaitsFiles && !hasOwnPaper(rules, history);
-  // After an adoption, the file may show the original.
-  const isFirstFile =
-    lacksFiles && seal === undefined && (obstacle === undefined ? !hasWithdrawn(stored, history) : isImported);
+  const differences: FeedDifference[] = isLocked && values.length > 0 ? [{ part: "record" }] : [...values];
+  if (item.isRemoved || facts.isRemoved) differences.push({ part: "record" });
   const isSameRow = differences.length === 0;
+
+  const lacksFiles = hasOtherFiles && facts.awaitsFiles && !hasOwnPaper(rules, history);
+  // After an adoption, the file may show the original.
+  const isFirstFile = lacksFiles && seal === undefined && (isLocked ? isImported : !hasWithdrawn(stored, history));
   const isUnwatched = lacksFiles && isImported && seal !== undefined;
   if (isFirstFile ? isSameRow : hasOtherFiles && !isUnwatched) differences.push({ part: "file" });
-  if (isImageWithheld) differences.push({ part: "file", name: "withheld" });
-  if (differences.length === 0) return same;
+  if (facts.lacksImage && item.isImageWithheld) differences.push({ part: "file", name: "withheld" });
+  return { differences, isFirstFile, isSameRow };
+}
+
+function breaksRules({ rules, stored: { record }, history, item }: Facts, delta: RecordDelta | undefined): boolean {
   const takenSteps = history.map(({ parsedStep }) => parsedStep.name);
-  const isAllowed = allowsFeedStep(rules, stepNameFor(rules, item, "change", state), state, takenSteps);
-  const endsReference = rules.kind !== "recorder" && (delta?.endedReferences.length ?? 0) > 0;
-  if (!isAllowed || endsReference || differences.some(({ part }) => part === "parcel")) obstacle ??= "rules";
-  if (affectsKey(stored.record, delta)) obstacle ??= "rules";
-  // Nothing has changed in the office's system, and the record cannot take the file.
-  if (isImported && isFirstFile && isSameRow && obstacle !== undefined) return same;
-  if ((await reader.listWaiting(register, [number])).length > 0) obstacle ??= "pending";
-  const isEarlierVersion =
-    rows.includes(item.fingerprint) && (files === "" || fileLists.includes(files) || (isFirstFile && hasOtherRow));
-  const version = String(lastStep.entry);
-  const mayDisclose =
-    endsOrderEarly(context, rules, stored, differences) ||
-    mayUndoCorrection(history, differences) ||
-    (await mayShowMore(context, rules, stored.record, differences));
+  return (
+    !allowsFeedStep(rules, stepNameFor(rules, item, "change", record.state), record.state, takenSteps) ||
+    (rules.kind !== "recorder" && Boolean(delta?.endedReferences.length)) ||
+    Boolean(delta?.differences.some(({ part }) => part === "parcel")) ||
+    affectsKey(record, delta)
+  );
+}
+
+function toSame({ item, isRemoved, lacksImage, lastStep }: Facts): Review {
+  const writtenAs = ({ entry: "added", correction: "corrected" } as const)[lastStep.feedKind as "entry"];
+  const written = writtenAs && { entryIndex: lastStep.entry, as: writtenAs };
+  const isJustSealed = lastStep.parsedStep.name === adoptionStepName;
+  return { comparison: { kind: "same", isFollowed: !isRemoved && !item.isRemoved, written, lacksImage, isJustSealed } };
+}
+
+function isUnchanged({ item, isRemoved, hasOtherRow, hasOtherFiles, lacksImage }: Facts): boolean {
+  return item.isRemoved ? isRemoved : !hasOtherRow && !hasOtherFiles && !(lacksImage && item.isImageWithheld);
+}
+
+async function reviewOwn(subject: Subject): Promise<Review> {
+  const facts = await gatherFacts(subject);
+  if (isUnchanged(facts)) return toSame(facts);
+
+  const { context, rules, stored, history, item, isErased } = facts;
+  const { delta, values } = compareValues(facts);
+  const lock = firstMatch<FeedObstacle["code"]>([
+    [isErased && !item.isRemoved, "erased"],
+    [isSignedByParty(context, rules, history), "signed"],
+    [await restoresSealedOrErased(facts, values), "erased"],
+  ]);
+  const { differences, isFirstFile, isSameRow } = listDifferences(facts, values, lock !== undefined);
+  const obstacle = lock ?? (breaksRules(facts, delta) ? "rules" : undefined);
+
+  const agreement = firstMatch<Review>([
+    // A record that was erased on an order is expected to vanish from the agency's system too.
+    [
+      item.isRemoved && isErased && Object.values(stored.values).every((value) => value === undefined),
+      { comparison: { kind: "same", isFollowed: false } },
+    ],
+    [differences.length === 0, toSame(facts)],
+    // Nothing has changed in the agency's system, and the record cannot take the file.
+    [facts.isImported && isFirstFile && isSameRow && obstacle !== undefined, toSame(facts)],
+  ]);
+  if (agreement !== undefined) return agreement;
+
+  const { register, number, state } = stored.record;
+  const isPending = (await context.reader.listWaiting(register, [number])).length > 0;
   return {
     comparison: {
       kind: "different",
-      version,
+      version: String(facts.lastStep.entry),
       differences,
-      obstacle,
-      isEarlierVersion,
-      mayDisclose,
+      obstacle: obstacle ?? (isPending ? "pending" : undefined),
+      isEarlierVersion: facts.hasKnownRow && (facts.hasKnownFiles || (isFirstFile && facts.hasOtherRow)),
+      mayDisclose:
+        endsOrderEarly(context, rules, stored, differences) ||
+        mayUndoCorrection(history, differences) ||
+        (await mayShowMore(context, rules, stored.record, differences)),
       mayConceal: await mayConceal(context, rules, stored, history, differences),
-      mayWithdraw: isWithdrawing,
-      lacksImage,
+      mayWithdraw: await mayWithdraw(context, rules, stored, values),
+      lacksImage: facts.lacksImage,
       isFirstFile,
       adoption: findAdoption(rules, state, differences),
-      sealEntry: history[seal ?? -1]?.entry,
+      sealEntry: history[facts.seal ?? -1]?.entry,
     },
     basis: { stored, delta },
   };
@@ -253,12 +310,7 @@ export async function reviewItems(
         comparison: isSame ? { kind: "same", isFollowed: false } : { kind: "refused", refusal: { code: "not_own" } },
       };
     }
-    const { comparison, basis } = await reviewOwn(
-      context,
-      rules,
-      { stored, history, mappedFields: item.emptyFields ?? [] },
-      item,
-    );
+    const { comparison, basis } = await reviewOwn({ context, rules, stored, history, item });
     return basis === undefined
       ? { comparison }
       : { comparison: { ...comparison, refusal: findFault() } as Comparison, basis };

@@ -1,33 +1,29 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import type { FeedDifference } from "@attestry/core/client";
-import { feedStepNameOf, parseProfile, removedState, withProofsOnly } from "@attestry/core/internal/register";
+import { feedStepNameOf, parseProfile, withProofsOnly } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { registerKinds } from "../../../../../packages/registers/src/kinds/register-kinds.ts";
 import { loadTemplates } from "../../../../../packages/registers/src/store/state/templates.ts";
 import { stubStep } from "../../../../../packages/registers/test-kit/history-step.ts";
 import { type Stub, stub, testCases } from "../../../../../packages/server/test-kit/cases.ts";
-import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
-import { hasWithdrawn, lacksPublicImage, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
+import { hasPublicImage, hasWithdrawn, mayConceal, mayWithdraw } from "./withdrawn-parts.ts";
 
 const instruments = parseRules(
   readFileSync(new URL("../../../../../packages/registers/templates/instruments/rules.json", import.meta.url), "utf8"),
 );
 
 testCases(
-  "an export lacks a public image",
-  ({ rules = instruments, stored, item }: { rules?: Rules; stored?: Stub<StoredRecord>; item?: Stub<FeedItem> }) =>
-    lacksPublicImage(rules, stub({ record: {}, values: { copy: "whole" }, ...stored }), stub({ files: [], ...item })),
+  "the public may get an image",
+  ({ rules = instruments, stored }: { rules?: Rules; stored?: Stub<StoredRecord> }) =>
+    hasPublicImage(rules, stub({ values: { copy: "whole" }, ...stored })),
   {
     "that is whole": [{}, true],
     "that is redacted": [{ stored: { values: { copy: "redacted" } } }, true],
     "that the office may publish later": [{ rules: withProofsOnly(instruments) }, true],
     "not in a closed register": [{ rules: stub<Rules>({ visibility: { public: [] } }) }, false],
     "not one that was never released": [{ stored: { values: {} } }, false],
-    "not that of a removed record": [{ stored: { record: { state: removedState } } }, false],
-    "not if it lacks the whole row": [{ item: { isRemoved: true } }, false],
-    "not if it has a file": [{ item: { files: [{}] } }, false],
   },
 );
 

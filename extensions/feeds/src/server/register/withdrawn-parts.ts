@@ -7,7 +7,6 @@ import {
   kindFields,
   parcelRole,
   publishableGrantsOf,
-  removedState,
   withoutProofsOnly,
 } from "@attestry/core/internal/register";
 import { isGranted, type Rules } from "@attestry/core/register";
@@ -18,19 +17,25 @@ import {
   isRespelling,
   listMentions,
   readSearchedFields,
+  setsField,
 } from "@attestry/registers/internal/records";
 import type { HistoryStep, ReadContext } from "@attestry/registers/internal/store";
-import type { FeedItem } from "../model/feed-target.ts";
 import { type StoredRecord, sealingKinds } from "./compare-record.ts";
 
 /** An office that gives only proofs may publish later, and its withdrawals must count then. */
 const mayPublishImages = (rules: Rules): boolean => hasPublicCopies(withoutProofsOnly(rules));
 
-/** Whether the public may get an image of the record, and the export has none. */
-export function lacksPublicImage(rules: Rules, { record, values }: StoredRecord, item: FeedItem): boolean {
-  const isPublic =
-    mayPublishImages(rules) && record.state !== removedState && ["whole", "redacted"].includes(values["copy"] ?? "");
-  return isPublic && !item.isRemoved && item.files.length === 0;
+export const hasPublicImage = (rules: Rules, { values }: StoredRecord): boolean =>
+  mayPublishImages(rules) && ["whole", "redacted"].includes(values["copy"] ?? "");
+
+/**
+ * Whether these steps have brought a file whose loss no one has accepted. The step that accepts a loss has no file, and
+ * withholds the image or has the `rewriteMark`.
+ */
+export function hasFedFile(steps: readonly HistoryStep[]): boolean {
+  const isAboutFiles = (step: HistoryStep): boolean =>
+    step.origin === "feed" && (step.documents.length > 0 || step.isRewrite || setsField(step, "copy"));
+  return Boolean(steps.findLast(isAboutFiles)?.documents.length);
 }
 
 /** Whether a word such as CONFIDENTIAL replaces a value. The record's image would still show that value. */

@@ -201,8 +201,9 @@ export function changeRecord(
     const isImageReplaced = bringsFiles && !comparison.isFirstFile;
     // The step sets `copy`, which would count as a release.
     const wasMasked = bringsFiles && policy !== undefined && (await hasMaskedValue(tx, record, history));
+    const isFileLost = comparison.lacksImage && item.isImageWithheld;
     const isImageHidden =
-      showsProtected || wasMasked || item.isImageWithheld || (!isImageReplaced && masksValue(comparison.differences));
+      showsProtected || wasMasked || isFileLost || (!isImageReplaced && masksValue(comparison.differences));
     const copyField = isImageHidden &&
       ("counter-scan" in values || "counter-scan" in additions.fields) && { copy: "withheld" };
     const wrongBefore = parseWrongReferences(values["counter-wrong"]);
@@ -237,7 +238,8 @@ export function changeRecord(
     const kind = acceptedBy === undefined ? "correction" : "change";
     const name = isAdoption ? adoptionStepName : stepNameFor(rules, item, kind, record.state);
     const header = await headerOf(tx, rules, item, name);
-    const instruments = keepsEarlierFiles ? [...header.instruments, rewriteMark] : header.instruments;
+    const isOnlyLoss = isFileLost && comparison.differences.length === 1;
+    const instruments = keepsEarlierFiles || isOnlyLoss ? [...header.instruments, rewriteMark] : header.instruments;
     const step = { name, instruments, record: record.number, version: record.version, change };
     return apply(tx, rules, { step, draft, item, names: listPublicNames(policy, { ...additions, entries }, values) });
   });

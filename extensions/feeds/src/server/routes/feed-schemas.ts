@@ -45,6 +45,11 @@ export const settingsSchema = defineResource(
     overdueHours: Type.Optional(
       Type.Integer({ minimum: 1, maximum: 9000, description: "After how many hours an export is missing. Default 36" }),
     ),
+    repeatsFiles: Type.Optional(
+      Type.Boolean({
+        description: "Whether each export has the files of all its rows, so that a missing one is an alarm",
+      }),
+    ),
     mapping: Type.Unknown({ description: "The tables and their columns (docs/format/feed.md)" }),
   },
   strict,
@@ -253,7 +258,10 @@ export const feedSchema = defineResource("FeedState", "A feed", {
   ),
   lastNight: Type.Optional(nightSchema),
   progress: Type.Optional(progressSchema),
-  overdueSince: Type.Optional({ ...timeSchema, description: "If an export is missing: when the last one was written" }),
+  overdueSince: Type.Optional({
+    ...timeSchema,
+    description: "If an export is late: when its oldest table was written",
+  }),
   openAlarms: countSchema,
   openRefusals: Type.Optional(count("The rows, exports, folders and archives that are neither taken nor dismissed")),
   unread: Type.Optional(

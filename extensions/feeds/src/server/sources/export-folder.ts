@@ -7,7 +7,7 @@ import { toComparablePath } from "@attestry/intake/feed";
 import { describeSystemError } from "@attestry/platform/internal/system";
 import type { ExportSource, Unread } from "./export-source.ts";
 import { chunkBytes, type OpenFile, openFile, readChunks, walkFolder } from "./folder-files.ts";
-import { type ArchivedFile, isArchiveName, listArchive, readArchived } from "./zip-file.ts";
+import { type ArchivedFile, isArchiveName, listArchive, readArchived, withTableAges } from "./zip-file.ts";
 
 export interface FolderOptions {
   /** As for `listArchive`. */
@@ -48,7 +48,7 @@ export function openExportFolder(folder: string, options: FolderOptions = {}): E
     if (!Array.isArray(files))
       return void unread.push({ path: archive, code: files, size: statIfPossible(archive)?.size });
     readArchives.add(archive);
-    for (const file of files) {
+    for (const file of withTableAges(files, isTable)) {
       const { path, entry } = file;
       if (archived.has(toComparablePath(path)) || statIfPossible(path)?.isFile()) continue;
       archived.set(toComparablePath(path), file);
@@ -99,7 +99,7 @@ export function openExportFolder(folder: string, options: FolderOptions = {}): E
           path,
           size: member?.entry.header.length ?? size,
           sha256: await hashContent(file, member),
-          modifiedAtMs: Math.floor(mtimeMs),
+          modifiedAtMs: Math.max(0, Math.floor(mtimeMs) - (member?.ageMs ?? 0)),
           changedAtMs: ctimeMs,
         };
       } catch {

@@ -12,6 +12,8 @@ export interface ArchivedFile {
   readonly path: string;
   readonly archive: string;
   readonly entry: ZipIndexEntry;
+  /** How much older a table is than the newest table in its archive. */
+  readonly ageMs?: number;
 }
 
 const maxFiles = 100_000;
@@ -62,6 +64,13 @@ export function listArchive(
   const hasTable = (list: readonly ArchivedFile[]): boolean => list.some(({ path }) => isTable(path));
   const unwrapped = place(top.length);
   return !hasTable(files) && hasTable(unwrapped) ? unwrapped : files;
+}
+
+/** A new archive may hold an old table. The times in an archive have no zone, so only their differences count. */
+export function withTableAges(files: readonly ArchivedFile[], isTable: (path: string) => boolean): ArchivedFile[] {
+  const timeOf = ({ entry }: ArchivedFile): number => entry.header.localTimeMs;
+  const newestMs = Math.max(...files.filter(({ path }) => isTable(path)).map(timeOf));
+  return files.map((file) => (isTable(file.path) ? { ...file, ageMs: newestMs - timeOf(file) } : file));
 }
 
 async function* inflate(packed: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {

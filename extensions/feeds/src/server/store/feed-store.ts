@@ -50,6 +50,7 @@ export interface RefusalSummary {
   readonly hasUnread?: true;
   readonly entries?: StoredPages | undefined;
   readonly heldRows?: StoredPages | undefined;
+  readonly flagged?: StoredPages | undefined;
   /** The pages before these, which a crash may have left. */
   readonly replaced?: readonly StoredPages[];
 }
@@ -67,6 +68,8 @@ export interface StoredNight extends FeedNight {
   readonly tablesDigest?: string | undefined;
   /** When its newest table was written, in milliseconds of Unix time. */
   readonly writtenAtMs?: number | undefined;
+  /** When its oldest required table was written. Nights up to version 0.6.0 have only `exportedAt`. */
+  readonly completeAt?: string | undefined;
   /** The key of its dated set of tables. */
   readonly set?: string | undefined;
   /** Its own folder or its date, by which it is known when the office writes it again. */

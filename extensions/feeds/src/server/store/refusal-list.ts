@@ -103,6 +103,12 @@ export async function readRefusalList(store: FeedStore, nights: readonly StoredN
   };
 }
 
+/** The numbers of the records whose last row had the correction flag. Undefined if the list is lost. */
+export async function readFlagged(store: FeedStore, nights: readonly StoredNight[]): Promise<Set<string> | undefined> {
+  const numbers = await readPages<string>(store, findRefusalNight(nights)?.refusals?.flagged);
+  return numbers && new Set(numbers);
+}
+
 /** The first of these folders and archives that no night has listed. */
 export async function filterUnlisted(store: FeedStore, feed: string, unread: readonly Unread[]): Promise<Unread[]> {
   if (unread.length === 0) return [];
@@ -127,11 +133,11 @@ export async function listUnread(store: FeedStore, nights: readonly StoredNight[
   });
 }
 
-/** Stores the lists, has `log` write their summary, and then deletes the lists before them. */
+/** Stores the lists, has `log` write their summary, and then deletes the lists before them. `flagged` stays unless it is given. */
 export async function saveRefusalList<Result>(
   store: FeedStore,
   feed: string,
-  { entries, heldRows }: RefusalList,
+  { entries, heldRows, flagged }: RefusalList & { readonly flagged?: readonly string[] | undefined },
   log: (summary: RefusalSummary) => Promise<Result>,
 ): Promise<Result> {
   const hashText = await store.loadHasher();
@@ -148,10 +154,11 @@ export async function saveRefusalList<Result>(
   const lists = {
     entries: await putPages(entries.toSorted((a, b) => Number(isOpenUnread(b)) - Number(isOpenUnread(a)))),
     heldRows: await putPages(heldRows),
+    flagged: flagged === undefined ? earlier?.flagged : await putPages(flagged),
   };
-  const isOld = ({ id }: StoredPages): boolean => id !== lists.entries?.id && id !== lists.heldRows?.id;
+  const isOld = ({ id }: StoredPages): boolean => !Object.values(lists).some((list) => list?.id === id);
   await removePages(store, earlier?.replaced?.filter(isOld));
-  const replaced = [earlier?.entries ?? [], earlier?.heldRows ?? []].flat().filter(isOld);
+  const replaced = [earlier?.entries ?? [], earlier?.heldRows ?? [], earlier?.flagged ?? []].flat().filter(isOld);
   const result = await log({
     ...lists,
     logSize: Math.max(store.readLogSize(), (earlier?.logSize ?? 0) + 1),

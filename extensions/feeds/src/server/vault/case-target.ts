@@ -104,12 +104,15 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
       if (previous !== undefined) await fileBeside(vault, id, previous.object.id, actor);
     }
     const files = item.files.length > 0 ? hashFileList(item) : (versions.at(-1)?.files ?? "");
+    const isFileLost =
+      item.files.length === 0 && !item.isRemoved && (item.isImageWithheld || previous?.state?.isFileLost);
     const state = {
       number: item.record.number,
       values: after,
       objectIds: [...new Set([...objectIds, ...newIds])],
       versions: [...versions, { row: item.fingerprint, files }].slice(-maxVersions),
       isRemoved: item.isRemoved,
+      ...(isFileLost && { isFileLost }),
       writtenAs,
     };
     await recordings.write(objectId, state, previous);

@@ -67,16 +67,20 @@ export async function compareRecording(
   if (state?.isRemoved !== item.isRemoved) differences.push({ part: "record" });
   const hasOtherFiles = files !== undefined && (state ? files !== state.versions.at(-1)?.files : !hasSameRecording);
   if (hasOtherFiles) differences.push({ part: "file" });
+  const lacksImage = files === undefined && !item.isRemoved && !state?.isFileLost;
+  if (lacksImage && item.isImageWithheld) differences.push({ part: "file", name: "withheld" });
   if (differences.length === 0)
     return {
       kind: "same",
       isFollowed: !item.isRemoved,
+      lacksImage,
       written: state?.writtenAs && { entryIndex, as: state.writtenAs },
     };
   return {
     ...different,
     differences,
     refusal,
+    lacksImage,
     obstacle: hasOtherFiles && (await hasErasedPart(deps.vault, followed, item)) ? "erased" : undefined,
     mayDisclose:
       changedFields.includes("case") && (await isGuardedMove(deps, object.id, state?.values.case, values.case)),

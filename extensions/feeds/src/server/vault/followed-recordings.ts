@@ -18,6 +18,8 @@ export interface RecordingState {
   /** Of the last versions, oldest first: the row's fingerprint, and a hash of its files' hashes. */
   readonly versions: readonly { readonly row: string; readonly files: string }[];
   readonly isRemoved: boolean;
+  /** A person has accepted that the agency no longer has the files. */
+  readonly isFileLost?: boolean;
   /** Undefined if a person has accepted it. */
   readonly writtenAs?: "added" | "corrected" | undefined;
 }

@@ -48,7 +48,9 @@ export const words = {
     lapsed:
       "The new settings were not approved in time, or the rules have changed since. An administrator must save them again.",
     overdue: (time: string): string =>
-      `No export has arrived since ${time}. Check that the agency’s system still writes it.`,
+      `No complete export has arrived since ${time}. Check that the agency’s system still writes every table.`,
+    unanswered:
+      "A deleted file may not raise an alarm. An administrator must choose “Change the settings”, and say whether each export repeats all files.",
     awaited: (count: number): string =>
       `Accepted records waiting for an export that contains them: ${count}. If the next export will not contain their rows and images, deliver the export that raised the alarm again. If their alarm was accepted by mistake, reject it under “Accepted earlier”.`,
     differs: "The last export still has changes that were rejected. Correct them in the agency’s own system.",
@@ -90,12 +92,16 @@ export const words = {
       "The recording desk closes, unless your system’s numbers turn out to differ in format from the desk’s numbers. Clerks can still shield names and issue copies.",
     adds: "Each new row becomes a record. Records that were created here are never changed.",
     corrections:
-      "A row that the export marks as a correction usually changes its record at once. It raises an alarm if, for example, it could hide or disclose the record, or changes a parent. Anyone who can write the export can set that mark. The record’s history shows the change.",
+      "A row that the export marks as a correction usually changes its record at once. It raises an alarm if, for example, it could hide or disclose the record, or changes a parent. A mark excuses one change, and then nothing until an export has the row without it. Anyone who can write the export can set that mark. The record’s history shows the change.",
     noCorrections: "No column marks a correction, so every changed row raises an alarm.",
     alarms: "Any other change, and any changed image or file, waits until an officer accepts or rejects it.",
     scopes: {
       full: "Each export has every record, so a missing one raises an alarm.",
       changes: "Each export has only new and changed records, so a missing one is not noticed.",
+    },
+    repeatsFiles: {
+      true: "Each row comes with its files, so a deleted file raises an alarm.",
+      false: "A file is exported only when it is new or has changed, so a deleted file is not noticed.",
     },
     fileOptional: "A new record is imported even if its file is missing.",
     fromFolder: (name: string): string => `Exports are read from the folder “${name}”.`,
@@ -155,7 +161,7 @@ export const words = {
       changed: "They all differ in the same way, and in nothing else. Accepting gives each a new version.",
       file: "Only their files differ, as after an upgrade of the agency’s system. Attestry cannot tell whether the files show the same content, so look at the sample. Accepting makes the new files the current ones, and the earlier files stay valid.",
       withheld:
-        "Accepting withholds all their images from the public. If the export was just incomplete, reject, and export again.",
+        "Accepting notes that their files are gone, and withholds any public images. The copies here are kept. If the export was just incomplete, reject, and export again.",
       vanished:
         "Accepting notes them all as removed, and their documents are no longer in force. If the export was just incomplete, reject, and export again.",
     },
@@ -180,7 +186,9 @@ export const words = {
     compareFiles: "This page cannot show the new file. Look at it in the agency’s own system before you decide.",
     imageWithheld:
       "The export no longer has this record’s image. Accepting withholds it from the public here too, and only staff can then check that file. Rejecting publishes it again.",
-    imageGone: "Image withheld",
+    fileLost:
+      "The export no longer has this record’s file. The copy here is kept either way. Accept if the agency deleted the file on purpose. Otherwise reject, and have it restored.",
+    imageGone: "Image or file missing",
     marks: "Differences are highlighted while both sides show the same page. Faint ones may be missed, so read both.",
     noImage: "The record has no image.",
     reason: "Reason for your decision",
@@ -261,6 +269,8 @@ export const words = {
     askForMark: "Choose the column that marks a correction",
     scope: "What does each export have?",
     scopes: { full: "Every record", changes: "Only new and changed records" },
+    repeatsFiles: "Does each export repeat the files of all its rows?",
+    repeatsFilesAnswers: { true: "Yes, also the old files", false: "No, only new and changed files" },
     encoding: "Accented letters are written in",
     encodings: { "utf-8": "Unicode (UTF-8)", "windows-1252": "Windows (Western)" },
     doneFile: "File that is written last (optional)",

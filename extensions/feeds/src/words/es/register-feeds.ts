@@ -47,7 +47,9 @@ export const words: typeof en = {
     lapsed:
       "La nueva configuración no se aprobó a tiempo, o las reglas cambiaron. Un administrador debe guardarla de nuevo.",
     overdue: (time) =>
-      `No llega ninguna exportación desde el ${time}. Compruebe que el sistema de la agencia aún la genera.`,
+      `No llega ninguna exportación completa desde el ${time}. Compruebe que el sistema de la agencia aún genera todas las tablas.`,
+    unanswered:
+      "Un archivo eliminado podría no generar una alarma. Un administrador debe elegir “Cambiar la configuración” e indicar si cada exportación repite todos los archivos.",
     awaited: (count) =>
       `Inscripciones aceptadas que esperan una exportación que las traiga: ${count}. Si la siguiente no traerá sus filas e imágenes, entregue de nuevo la que generó la alarma. Si su alarma se aceptó por error, rechácela en “Aceptadas antes”.`,
     differs: "La última exportación aún tiene cambios que se rechazaron. Corríjalos en el sistema de la agencia.",
@@ -90,13 +92,17 @@ export const words: typeof en = {
       "La ventanilla se cierra, salvo que los números de su sistema resulten distintos de los suyos. El personal aún puede proteger nombres y hacer copias.",
     adds: "Cada fila nueva se convierte en una inscripción. Las que se hicieron aquí nunca se cambian.",
     corrections:
-      "Una fila que la exportación marca como corrección suele cambiar su inscripción de inmediato. Genera una alarma si, por ejemplo, podría ocultar o revelar la inscripción, o si cambia a un progenitor. Puede poner esa marca quien pueda escribir la exportación, y el historial muestra el cambio.",
+      "Una fila que la exportación marca como corrección suele cambiar su inscripción de inmediato. Genera una alarma si, por ejemplo, podría ocultar o revelar la inscripción, o si cambia a un progenitor. Una marca justifica un solo cambio, hasta que una exportación traiga la fila sin ella. Puede poner esa marca quien pueda escribir la exportación, y el historial muestra el cambio.",
     noCorrections: "Ninguna columna marca las correcciones, así que cada fila cambiada genera una alarma.",
     alarms:
       "Cualquier otro cambio, y cualquier imagen o archivo cambiado, espera a que un funcionario lo acepte o lo rechace.",
     scopes: {
       full: "Cada exportación tiene todas las inscripciones, así que si falta una se genera una alarma.",
       changes: "Cada exportación tiene solo las inscripciones nuevas y cambiadas, así que no se nota si falta una.",
+    },
+    repeatsFiles: {
+      true: "Cada fila llega con sus archivos, así que un archivo eliminado genera una alarma.",
+      false: "Un archivo solo se exporta cuando es nuevo o ha cambiado, así que no se nota si se elimina.",
     },
     fileOptional: "Una inscripción nueva se recibe aunque falte su archivo.",
     fromFolder: (name) => `Las exportaciones se toman de la carpeta “${name}”.`,
@@ -157,7 +163,7 @@ export const words: typeof en = {
       changed: "Todas difieren de la misma manera, y en nada más. Si acepta, cada una recibe una versión nueva.",
       file: "Solo difieren sus archivos, como tras una actualización del sistema de la agencia. Attestry no puede saber si muestran lo mismo, así que revise la muestra. Si acepta, los archivos nuevos pasan a ser los vigentes y los anteriores siguen siendo válidos.",
       withheld:
-        "Si acepta, todas sus imágenes se reservan del público. Si la exportación solo quedó incompleta, rechace y exporte de nuevo.",
+        "Si acepta, se anota que sus archivos ya no están y se reservan las imágenes públicas. Las copias de aquí se conservan. Si la exportación solo quedó incompleta, rechace y exporte de nuevo.",
       vanished:
         "Si acepta, todas se anotan como retiradas y sus documentos dejan de valer. Si la exportación solo quedó incompleta, rechace y exporte de nuevo.",
     },
@@ -182,7 +188,9 @@ export const words: typeof en = {
     compareFiles: "Esta página no puede mostrar el archivo nuevo. Véalo en el sistema de la agencia antes de decidir.",
     imageWithheld:
       "La exportación ya no trae la imagen de esta inscripción. Si acepta, aquí también se reserva, y solo el personal podrá comprobar ese archivo. Si rechaza, se vuelve a publicar.",
-    imageGone: "Imagen reservada",
+    fileLost:
+      "La exportación ya no trae el archivo de esta inscripción. La copia de aquí se conserva en todo caso. Acepte si la agencia lo eliminó a propósito. Si no, rechace y pida que lo restauren.",
+    imageGone: "Falta la imagen o el archivo",
     marks:
       "Las diferencias se resaltan cuando ambos lados muestran la misma página. Las tenues pueden quedar sin marcar: lea las dos.",
     noImage: "La inscripción no tiene imagen.",
@@ -266,6 +274,8 @@ export const words: typeof en = {
     askForMark: "Elegir la columna que marca una corrección",
     scope: "¿Qué contiene cada exportación?",
     scopes: { full: "Todas las inscripciones", changes: "Solo las nuevas y las cambiadas" },
+    repeatsFiles: "¿Cada exportación repite los archivos de todas sus filas?",
+    repeatsFilesAnswers: { true: "Sí, también los antiguos", false: "No, solo los nuevos y los cambiados" },
     encoding: "Las letras con acento se escriben en",
     encodings: { "utf-8": "Unicode (UTF-8)", "windows-1252": "Windows (occidental)" },
     doneFile: "Archivo que se escribe al final (opcional)",

@@ -93,8 +93,10 @@ const codes: CodeWords = {
   "lost-entries-unrepeated": () => "No one has confirmed that the work lost in the last restore was done again.",
   "repair-needed": () => "Stored data needs repair.",
   "feed-unchosen": ({ about }) => `Choose what the public gets from the nightly export “${about}”.`,
+  "feed-unanswered": ({ about }) =>
+    `Say whether the nightly export “${about}” repeats all files. Until then, a deleted file may not raise an alarm.`,
   "feed-unapproved": ({ about }) => `The nightly export “${about}” awaits approval.`,
-  "feed-overdue": ({ about, time }) => `The nightly export “${about}” has not arrived since ${time}.`,
+  "feed-overdue": ({ about, time }) => `The nightly export “${about}” has not arrived complete since ${time}.`,
   "feed-refused": ({ about, count }) => `Rows and files not imported from the nightly export “${about}”: ${count}.`,
   "feed-unread": ({ about }) => `The nightly export “${about}” has a folder or an archive that is not read.`,
   "feed-failed": ({ about }) => `An error interrupted the nightly export “${about}”. Ask your technical staff.`,

@@ -103,8 +103,10 @@ export const attention: typeof en = {
     "lost-entries-unrepeated": () => "Nadie ha confirmado que se repitió el trabajo perdido en la última restauración.",
     "repair-needed": () => "Hay que reparar datos guardados.",
     "feed-unchosen": ({ about }) => `Elija qué obtiene el público de la exportación nocturna “${about}”.`,
+    "feed-unanswered": ({ about }) =>
+      `Indique si la exportación nocturna “${about}” repite todos los archivos. Hasta entonces, un archivo eliminado podría no generar una alarma.`,
     "feed-unapproved": ({ about }) => `La exportación nocturna “${about}” espera aprobación.`,
-    "feed-overdue": ({ about, time }) => `La exportación nocturna “${about}” no llega desde el ${time}.`,
+    "feed-overdue": ({ about, time }) => `La exportación nocturna “${about}” no llega completa desde el ${time}.`,
     "feed-refused": ({ about, count }) =>
       `Filas y archivos sin recibir de la exportación nocturna “${about}”: ${count}.`,
     "feed-unread": ({ about }) =>
