@@ -1,11 +1,10 @@
 /** `attestry feed dismiss`: ends a refusal that will not be mended. */
 
-import { addExamplesHelp, checkText, sanitize, setAction } from "@attestry/cli/internal/commands";
+import { checkText, setAction } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
-import { createFeedClient } from "@attestry/core/client";
 import type { Command } from "commander";
-import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
-import { formatFeed } from "./format-feed.ts";
+import { addFeedOptions, connect, type FeedOptions } from "./feed-options.ts";
+import { printFeed } from "./format-feed.ts";
 
 const role = "registrar or custodian";
 
@@ -20,7 +19,7 @@ export function configureDismissal(feed: Command): void {
     .argument("[refusal]", "its id, from attestry feed status NAME")
     .option("--all", "dismiss all that are open")
     .requiredOption("--reason <text>", "staff can read it; the public log has only a hash");
-  addExamplesHelp(addFeedOptions(command, role), {
+  addFeedOptions(command, role, {
     'attestry feed dismiss instruments ID --reason "a test row"': "one refusal",
     'attestry feed dismiss instruments --all --reason "the vendor\'s trial run"': "all of them",
   });
@@ -30,12 +29,9 @@ export function configureDismissal(feed: Command): void {
       checkText("--reason", options.reason);
       if ((typeof id === "string") === (options.all === true))
         throw new AttestryError("USAGE", "Name one refusal by its id, or give --all.");
-      const client = createFeedClient(httpOptionsOf(options, role));
+      const client = connect(options, role);
       const which = typeof id === "string" ? { id } : { version: (await client.listRefusals(String(name))).version };
-      const state = await client.dismiss(String(name), which, options.reason);
-      output.printJson(state);
-      for (const line of formatFeed(state)) output.line(sanitize(line));
-      return 0;
+      return printFeed(output, await client.dismiss(String(name), which, options.reason));
     },
   );
 }

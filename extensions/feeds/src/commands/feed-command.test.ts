@@ -26,13 +26,16 @@ test("the command sends exports, whose images verify, and shows and decides thei
   writeFileSync(join(home, "swapped.tif"), tiffOf("swapped"));
   assert.match((await say("feed set instruments feed.json")).stdout, /^Feed instruments: approved/);
   const unchosen = await say("feed status instruments");
-  assert.match(unchosen.stdout, /publishes its records and images.*\n {2}Choose what the public gets/);
+  assert.match(
+    unchosen.stdout,
+    /What the public gets now: The index and the images.*\n {2}Choose what the public gets/,
+  );
   assert.equal(unchosen.code, 0);
   const settings = { target: "register", publishes: "proofs", sender: sender.id, mapping: browardMapping };
   writeFileSync(join(home, "feed.json"), JSON.stringify(settings));
   assert.match(
     (await say("feed set instruments feed.json")).stdout,
-    /publishes proofs only.*\n {2}A deleted file may raise no alarm/,
+    /gets now: Proofs only.*\n {2}A deleted file may raise no alarm/,
   );
   assert.doesNotMatch((await say("feed set instruments --repeats-files yes")).stdout, /A deleted file/);
   assert.deepEqual((await ask("feed status instruments")).settings, { ...settings, repeatsFiles: true });
@@ -50,7 +53,7 @@ test("the command sends exports, whose images verify, and shows and decides thei
   assert.equal(tuesday.code, 1);
   assert.notEqual((await ask("verify swapped.tif")).verdict, "verified");
   const status = await say("feed status instruments");
-  assert.match(status.stdout, /Refused 103, table 1, line 3, column 2: a cell is not a date/);
+  assert.match(status.stdout, /Refused 103, table 1, line 3, column 2: Its day cannot be read/);
   assert.equal(status.code, 1);
   const [, alarm] = /Alarm (\w+) \(open\), 102: another file/.exec(status.stdout) ?? assert.fail(status.stdout);
   assert.equal((await ask(`feed accept instruments ${alarm} --reason rescanned`)).state, "accepted");

@@ -1,7 +1,13 @@
 /** The options that the feed's commands share. */
 
-import { addOptions, notaryClientOptions, requiredTokenOptions, serverFlag } from "@attestry/cli/internal/commands";
-import type { HttpOptions } from "@attestry/core/client";
+import {
+  addExamplesHelp,
+  addOptions,
+  notaryClientOptions,
+  requiredTokenOptions,
+  serverFlag,
+} from "@attestry/cli/internal/commands";
+import { createFeedClient, type FeedClient, type HttpOptions } from "@attestry/core/client";
 import type { Command } from "commander";
 
 export interface FeedOptions {
@@ -10,15 +16,19 @@ export interface FeedOptions {
   readonly tokenFile?: string;
 }
 
-export function addFeedOptions(command: Command, role: string): Command {
-  return addOptions(command, {
+export function addFeedOptions(command: Command, role: string, examples: Record<string, string>): void {
+  addOptions(command, {
     "--token-file <file>": `file with a token of the role ${role} (default: $ATTESTRY_TOKEN, or admin.token in the data folder)`,
     ...serverFlag,
     "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
     "--json": "print JSON",
   });
+  addExamplesHelp(command, examples);
 }
 
 export function httpOptionsOf(options: FeedOptions, role: string): HttpOptions {
   return { ...notaryClientOptions(options.server), ...requiredTokenOptions(options, `a token with the role ${role}`) };
 }
+
+export const connect = (options: FeedOptions, role: string): FeedClient =>
+  createFeedClient(httpOptionsOf(options, role));

@@ -1,16 +1,11 @@
 /** A feed's state, nights and alarms as lines of text. */
+import { type Output, sanitize } from "@attestry/cli/internal/commands";
 import type { FeedAlarm, FeedDifference, FeedNight, FeedState } from "@attestry/core/client";
+import { describeGroup } from "../pages/describe-group.ts";
 import { isUnanswered } from "../server/model/feed-conditions.ts";
+import { words } from "../words/en/register-feeds.ts";
 import { formatProgress } from "./feed-progress.ts";
 import { formatUnread } from "./format-refusals.ts";
-
-const waitingTexts: Readonly<Record<NonNullable<FeedState["waiting"]>["code"], string>> = {
-  no_folder: "the server's folder for feeds (attestry up --feeds) has no such folder",
-  no_table: "it lacks a table",
-  no_done_file: "it lacks its last file",
-  changing: "it is still changing",
-  failed: "an error interrupted it; see the server's log",
-};
 
 const kindTexts: Readonly<Record<FeedAlarm["kind"], string>> = {
   changed: "changed",
@@ -18,24 +13,9 @@ const kindTexts: Readonly<Record<FeedAlarm["kind"], string>> = {
   vanished: "vanished",
 };
 
-const publicationTexts: Readonly<Record<NonNullable<FeedState["publication"]>["shows"], string>> = {
-  nothing: "nothing. Only those who may see a record can check its files",
-  proofs: "proofs only. Anyone who has a file can check it, and nothing can be searched or downloaded",
-  records: "its records. Anyone can look them up, and see the details that the rules make public",
-  images: "its records and images. Anyone can search the names, see the images and download certified copies",
-};
-
-const tableFaultTexts: Readonly<Record<NonNullable<FeedNight["unreadableTable"]>["code"], string>> = {
-  xml: "is XML, which is not read. Export CSV, text with fixed widths, or a workbook (.xlsx)",
-  other_kind: "is not a table that can be read. Export CSV, text with fixed widths, or a workbook (.xlsx)",
-  sheet: 'lacks the sheet, or has several that fit. Name one with "sheet" in the mapping',
-  too_large: "is too large to unpack. Export the table as plain text",
-  damaged: "is damaged, is empty or has a password",
-};
-
 export function formatNight({ name, state, counts, missingColumn, unreadableTable }: FeedNight): string {
   if (unreadableTable !== undefined)
-    return `${name}: nothing was imported, since ${unreadableTable.file} ${tableFaultTexts[unreadableTable.code]}.`;
+    return `${name}: nothing was imported. ${unreadableTable.file}: ${words.mapping.tableFaults[unreadableTable.code]}`;
   if (missingColumn !== undefined)
     return `${name}: nothing was imported, since ${missingColumn.file} has no column "${missingColumn.column}".`;
   if (state === "running") return `${name}: it is being imported.`;
@@ -49,21 +29,6 @@ function formatDifference({ part, name, before, after }: FeedDifference): string
   if (part === "record" || part === "file") return [];
   const values = (before ?? after) === undefined ? "" : `: ${before ?? "(none)"} -> ${after ?? "(none)"}`;
   return [`    ${name ?? part}${values}`];
-}
-
-function describeGroup({ kind, state, isUniform, isLoss, remainingCount }: FeedAlarm): string[] {
-  if (state === "accepted")
-    return remainingCount
-      ? [
-          `    ${remainingCount} are left. They follow when the server imports their export again, or the next export that has them.`,
-        ]
-      : [];
-  if (!isUniform) return ["    One decision cannot cover them, so accepting raises an alarm for each."];
-  if (kind === "vanished") return ["    Accepting removes them all. If the export was merely cut short, reject."];
-  if (kind === "changed") return ["    They all differ in the same way. Accepting changes them all."];
-  return isLoss
-    ? ["    Their files are missing. Accepting erases nothing, and withholds public images."]
-    : ["    Only their files differ. Accepting takes the new files unseen, and the earlier ones stay valid."];
 }
 
 export function formatAlarm(alarm: FeedAlarm): string[] {
@@ -80,10 +45,8 @@ export function formatAlarm(alarm: FeedAlarm): string[] {
       `    For example ${record.number}`,
       ...record.differences.flatMap(formatDifference).map((line) => `  ${line}`),
     ]),
-    ...(count === undefined || isRestored ? [] : describeGroup(alarm)),
-    ...(isRestored
-      ? ["    Later exports have settled it, so it keeps nothing under review, and cannot be accepted."]
-      : []),
+    ...(count === undefined ? [] : describeGroup(words.alarm, alarm).map((sentence) => `    ${sentence}`)),
+    ...(isRestored ? [`    ${count === undefined ? words.alarm.restored : words.alarm.manyRestored}`] : []),
     ...(adoption
       ? ["    A parent has changed. If that is an adoption, accept it with --adoption, which seals the original."]
       : []),
@@ -105,6 +68,7 @@ export function formatFeed({
   counter,
   progress,
 }: FeedState): string[] {
+  const { now, names, texts } = words.publication;
   const isCutOff = lastNight?.state === "running" && waiting?.code === "failed";
   const inactive = proposed === undefined ? "stopped" : "not approved yet";
   const approval =
@@ -114,7 +78,7 @@ export function formatFeed({
   return [
     `Feed ${name}: ${settings === undefined ? inactive : "approved"}. Open alarms: ${openAlarms}.`,
     ...(proposed ? [`  ${proposed.ledgerWait?.message ?? `Its new settings wait for ${approval}`}`] : []),
-    ...(publication ? [`  The register publishes ${publicationTexts[publication.shows]}.`] : []),
+    ...(publication ? [`  ${now} ${names[publication.shows]}. ${texts[publication.shows]}`] : []),
     ...(publication?.needsChoice && proposed?.settings.publishes === undefined
       ? ['  Choose what the public gets: set the feed again, with "publishes": "proofs" (recommended) or "records".']
       : []),
@@ -130,10 +94,18 @@ export function formatFeed({
     ...unread.map((item) => `  ${formatUnread(item)}`),
     ...(awaitedRecords ? [`  Accepted, and waiting for an export that has them: ${awaitedRecords} records.`] : []),
     ...(overdueSince ? [`  No complete export has been written since ${overdueSince}.`] : []),
-    ...(waiting
-      ? [`  ${waiting.name} waits: ${waitingTexts[waiting.code]}${waiting.file ? `, ${waiting.file}` : ""}.`]
-      : []),
+    ...(waiting ? [`  ${words.conditions.waiting[waiting.code](waiting.name, waiting.file ?? "")}`] : []),
     ...(lastNight && !isCutOff ? [`  Last export, ${formatNight(lastNight)}`] : []),
     ...(progress ? [`  ${formatProgress(progress)}`] : []),
   ];
+}
+
+export function printLines(output: Output, lines: readonly string[]): void {
+  for (const line of lines) output.line(sanitize(line));
+}
+
+export function printFeed(output: Output, feed: FeedState): 0 {
+  output.printJson(feed);
+  printLines(output, formatFeed(feed));
+  return 0;
 }

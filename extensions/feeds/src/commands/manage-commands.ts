@@ -1,35 +1,17 @@
 /** `attestry feed set`, `stop`, `take`, `status`, `accept` and `reject`. */
 
-import {
-  addExamplesHelp,
-  checkText,
-  type Output,
-  readText,
-  sanitize,
-  setAction,
-} from "@attestry/cli/internal/commands";
+import { checkText, readText, setAction } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
-import { createFeedClient, type FeedSettings, type FeedState } from "@attestry/core/client";
+import type { FeedSettings, FeedState } from "@attestry/core/client";
 import { anyObject, fileErrorFactory, parseSettings } from "@attestry/core/internal/schema";
 import { type Command, Option } from "commander";
 import { hasProblem } from "../server/model/feed-conditions.ts";
-import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
+import { addFeedOptions, connect, type FeedOptions } from "./feed-options.ts";
 import { withProgress } from "./feed-progress.ts";
-import { formatAlarm, formatFeed } from "./format-feed.ts";
+import { formatAlarm, formatFeed, printFeed, printLines } from "./format-feed.ts";
 import { formatRefusals } from "./format-refusals.ts";
 
 const nameHelp = "the feed; a register's feed has the register's name";
-const connect = (options: FeedOptions, role: string) => createFeedClient(httpOptionsOf(options, role));
-
-function printLines(output: Output, lines: readonly string[]): void {
-  for (const line of lines) output.line(sanitize(line));
-}
-
-function printFeed(output: Output, feed: FeedState): 0 {
-  output.printJson(feed);
-  printLines(output, formatFeed(feed));
-  return 0;
-}
 
 /** Whether the feed has left something out that nobody has dismissed. */
 function hasUntaken({ settings, openRefusals, unread, waiting, lastNight }: FeedState): boolean {
@@ -63,7 +45,7 @@ export function configureSetUp(feed: Command): void {
         "no",
       ]),
     );
-  addExamplesHelp(addFeedOptions(set, role), {
+  addFeedOptions(set, role, {
     "attestry feed set instruments feed.json": "the portal can generate the file's content",
     "attestry feed set instruments --repeats-files yes": "a missing file then raises an alarm",
   });
@@ -84,7 +66,7 @@ export function configureSetUp(feed: Command): void {
     .command("stop")
     .summary("stop a feed")
     .description("Stops importing exports. The feed's records and alarms stay.");
-  addExamplesHelp(addFeedOptions(stop.argument("<name>", nameHelp), role), {
+  addFeedOptions(stop.argument("<name>", nameHelp), role, {
     "attestry feed stop instruments": "until it is set again",
   });
   setAction<FeedOptions>(stop, async ({ output }, options, name) =>
@@ -97,7 +79,7 @@ export function configureSetUp(feed: Command): void {
     .description(
       "Makes the server read the feed's folder now, instead of waiting until an export has been unchanged for ten minutes. The newest export is always read. Exits with 1 while a refused row is open, or something could not be read.",
     );
-  addExamplesHelp(addFeedOptions(take.argument("<name>", nameHelp), role), {
+  addFeedOptions(take.argument("<name>", nameHelp), role, {
     "attestry feed take instruments": "when the export is complete",
   });
   setAction<FeedOptions>(take, async ({ output }, options, name) => {
@@ -118,7 +100,7 @@ export function configureApproval(feed: Command): void {
     )
     .argument("<name>", "the feed")
     .argument("<proposal>", "the settings' hash, from attestry feed status");
-  addExamplesHelp(addFeedOptions(approve, role), { "attestry feed approve cases HASH": "as a custodian" });
+  addFeedOptions(approve, role, { "attestry feed approve cases HASH": "as a custodian" });
   setAction<FeedOptions>(approve, async ({ output }, options, name, proposal) =>
     printFeed(output, await connect(options, role).approve(String(name), String(proposal))),
   );
@@ -133,7 +115,7 @@ export function configureStatus(feed: Command): void {
       "Shows each feed. With a name, it also lists refused rows and open alarms. Exits with 1 while the feed's check reports a problem, such as an open alarm, a late table or a rejected change that is still exported.",
     )
     .argument("[name]", nameHelp);
-  addExamplesHelp(addFeedOptions(status, role), { "attestry feed status instruments": "with its lists" });
+  addFeedOptions(status, role, { "attestry feed status instruments": "with its lists" });
   setAction<FeedOptions>(status, async ({ output }, options, name) => {
     const client = connect(options, role);
     const feeds = typeof name === "string" ? [await client.get(name)] : (await client.list()).feeds;
@@ -180,7 +162,7 @@ export function configureDecisions(feed: Command): void {
         "--adoption",
         "a birth's parent has changed by an adoption: seals the original; name no one in the reason",
       );
-    addExamplesHelp(addFeedOptions(command, "registrar or custodian"), {
+    addFeedOptions(command, "registrar or custodian", {
       [`attestry feed ${verb} instruments ID --reason "asked the agency"`]: "one alarm",
     });
     setAction<FeedOptions & { readonly reason: string; readonly adoption?: boolean }>(

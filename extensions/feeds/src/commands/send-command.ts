@@ -1,6 +1,6 @@
 /** `attestry feed send`: sends an export from the machine that has it. The notary reads it, by the approved mapping. */
 import { realpathSync } from "node:fs";
-import { addExamplesHelp, addNotesHelp, sanitize, setAction, withFileErrors } from "@attestry/cli/internal/commands";
+import { addNotesHelp, sanitize, setAction, withFileErrors } from "@attestry/cli/internal/commands";
 import type { Command } from "commander";
 import { addFeedOptions, type FeedOptions, httpOptionsOf } from "./feed-options.ts";
 import { formatProgress } from "./feed-progress.ts";
@@ -18,7 +18,7 @@ export function configureSend(feed: Command): void {
     )
     .argument("<name>", "the feed")
     .argument("<folder>", "one complete export, or the dated tables of a feed of changes");
-  addExamplesHelp(addFeedOptions(command, role), {
+  addFeedOptions(command, role, {
     "attestry feed send instruments /srv/exports/tonight --token-file feed.token":
       "as the last step of the nightly job",
   });

@@ -45,21 +45,24 @@ test("the command sends each dated set once, and exits with 1 while something is
     "20251201cfn.txt: 1 added, 1 refused.\n20251202cfn.txt: 1 corrected.\nexit 1",
     first.stderr,
   );
-  assert.match((await say("feed status instruments")).stdout, /Refused 2, .*it is imported when the file arrives/);
+  assert.match(
+    (await say("feed status instruments")).stdout,
+    /Refused 2, .*It is imported as soon as its file arrives/,
+  );
   assert.equal((await send("loose", { "images/2.tif": tiffOf("2") })).result, "loose: 1 added.\nexit 0");
 
   const archives = { "20251203.zip": zipOf([{ number: "3" }]), "20251204.zip": zipOf([{ number: "4" }]) };
   assert.equal((await send("packed", archives)).result, "20251203.zip: 1 added.\n20251204.zip: 1 added.\nexit 0");
   const last = await send("packed", { "20251205.zip": zipOf([{ number: "5" }]), "more.7z": "7z" });
   assert.equal(last.result, "20251205.zip: 1 added.\nexit 1");
-  assert.match(last.stderr, /more.7z: this archive is ignored/);
+  assert.match(last.stderr, /more.7z: This archive is ignored/);
   assert.equal((await say("feed status")).code, 1);
   assert.equal((await say("feed dismiss instruments --all --reason known")).code, 0);
   assert.equal((await say("feed status")).code, 0);
 
   await t.test("a damaged archive fails the command, although it brings no night", async () => {
     const damaged = await send("packed", { "20251206.zip": "cut off" });
-    assert.match(damaged.stderr, /20251206.zip: this archive is/);
+    assert.match(damaged.stderr, /20251206.zip: This archive is/);
     assert.doesNotMatch(damaged.stderr, /more.7z/);
     assert.match(damaged.result, /exit 1$/);
   });

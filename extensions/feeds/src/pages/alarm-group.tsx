@@ -3,14 +3,10 @@ import type { FeedAlarm } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
+import { describeGroup } from "./describe-group.ts";
 import type { FeedContext, FeedWords } from "./feed-frame.tsx";
 
 type GroupProps = FeedContext & { readonly alarm: FeedAlarm };
-
-function describeEffect({ groupEffects }: FeedWords["alarm"], { kind, isUniform, isLoss }: FeedAlarm): string {
-  if (!isUniform) return groupEffects.mixed;
-  return kind === "file" && isLoss ? groupEffects.withheld : groupEffects[kind];
-}
 
 /** What the group means for the public, now and after a decision. */
 function describeReview(words: FeedWords["alarm"], alarm: FeedAlarm): string | undefined {
@@ -23,13 +19,11 @@ function describeReview(words: FeedWords["alarm"], alarm: FeedAlarm): string | u
 export function AlarmGroup(props: GroupProps): VNode {
   const { target, alarm } = props;
   const words = props.words.alarm;
-  const { state, count = 0, remainingCount = 0, isRestored, sample = [] } = alarm;
+  const { count = 0, sample = [] } = alarm;
   return (
     <>
       <p>
-        {words.many(count)} {state !== "accepted" && !isRestored && describeEffect(words, alarm)}{" "}
-        {state === "accepted" && remainingCount > 0 && words.remaining(remainingCount)}{" "}
-        {target.kind === "register" && describeReview(words, alarm)}
+        {words.many(count)} {describeGroup(words, alarm)} {target.kind === "register" && describeReview(words, alarm)}
       </p>
       {sample.length > 0 && <h4>{words.sample}</h4>}
       {sample.map((record, index) => (

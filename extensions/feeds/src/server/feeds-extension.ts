@@ -28,7 +28,12 @@ export const feedsExtension: ServerExtension<FeedCode> = {
 
     return {
       ...feeds,
-      routes: { feeds: [feedRoutes, refusalRoutes, sentExportRoutes].map((routes) => (scope) => routes(scope, feeds)) },
+      routes: {
+        feeds: [feedRoutes, refusalRoutes, sentExportRoutes].map((routes) => (scope) => {
+          scope.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+          return routes(scope, feeds);
+        }),
+      },
       checks: { feeds: () => checkFeeds(feeds) },
     };
   },

@@ -272,7 +272,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
   async function reviewAll(): Promise<void> {
     for (const feed of await store.listFeeds())
       for (const alarm of await store.listAlarms(feed.name))
-        if (alarm.state !== "accepted") await reviewAlarm({ feed: feed.name, target: targetOf(feed), store }, alarm);
+        if (alarm.state !== "accepted") await reviewAlarm(contextOf(feed), alarm);
     for (const feed of await store.listFeeds()) await reviewHeldRows(contextOf(feed), now());
   }
 
@@ -325,14 +325,14 @@ export function createFeeds(deps: FeedsDeps): Feeds {
       return { night, lines: lines.map(show) };
     },
     async listAlarms(principal, name, { state, before }) {
-      const context = { feed: name, target: targetOf(await readFeed(name)), store };
+      const context = contextOf(await readFeed(name));
       const past = await readFeedPast(store, name);
       const alarms = past.alarms.filter((alarm) => alarm.id === before || alarm.state === (state ?? alarm.state));
       return Array.fromAsync(pageOf(alarms, before), (alarm) => showAlarm(context, principal, alarm, past));
     },
     async decide(principal, name, id, decision) {
       const feed = await readFeed(name);
-      const context = { feed: name, target: targetOf(feed), store };
+      const context = contextOf(feed);
       const definition = await findApproved(feed, context.target);
       const decided = await decisionLock.run([name], async () => {
         const past = await readFeedPast(store, name);

@@ -236,15 +236,14 @@ export async function applyCorrections(
   mustWait: (candidate: ComparedCandidate) => boolean,
 ): Promise<void> {
   const { scratch, tally } = context;
-  for (const page of scratch.readPages<ComparedCandidate>("corrections", pageSize))
-    for (const candidate of page) {
-      const { item, comparison } = candidate;
-      if (!candidate.restoresName && mustWait(candidate)) scratch.push("changed", candidate);
-      else if (await changeRecord(context, candidate))
-        tally.add({
-          outcome: "corrected",
-          number: item.record.number,
-          changed: listChangedParts(comparison.differences),
-        });
-    }
+  for (const candidate of scratch.readAll<ComparedCandidate>("corrections")) {
+    const { item, comparison } = candidate;
+    if (!candidate.restoresName && mustWait(candidate)) scratch.push("changed", candidate);
+    else if (await changeRecord(context, candidate))
+      tally.add({
+        outcome: "corrected",
+        number: item.record.number,
+        changed: listChangedParts(comparison.differences),
+      });
+  }
 }

@@ -65,7 +65,7 @@ export async function shortenGroups(
     // A record that was erased here is expected to vanish, and gets no alarm of its own.
     const isUnfollowed = (number: string): boolean =>
       group.kind === "vanished" && definition.mapping.scope === "full" && scratch.readFingerprint(number) === undefined;
-    const done = new Set([...scratch.readPages<string>(`done ${group.id}`, pageSize)].flat());
+    const done = new Set(scratch.readAll(`done ${group.id}`));
     // A night that was cut off may have written the member's files, or have moved it to a later group.
     const isCarriedOut = ([number, difference]: GroupMember): boolean =>
       group.state === "accepted" &&
@@ -97,7 +97,7 @@ export async function findGoneDifferences(
   run: NightRun,
   { goneIds }: FeedPast,
 ): Promise<StoredNight["goneByAlarm"]> {
-  const repeated = new Set([...context.scratch.readPages<string>("repeated-alarms", pageSize)].flat());
+  const repeated = new Set(context.scratch.readAll("repeated-alarms"));
   const exportedKeys = listExportedKeys(context);
   const changes: Record<string, boolean> = {};
   for (const alarm of run.knownAlarms.values()) {

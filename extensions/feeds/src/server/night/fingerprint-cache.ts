@@ -14,7 +14,7 @@ import { makeFolder } from "@attestry/files";
 import { streamRows } from "@attestry/intake/feed";
 import type { NightContext } from "./night-context.ts";
 
-const linesPerWrite = 1000;
+const charactersPerWrite = 64 * 1024;
 
 /** What is cached for a row whose file was merely left out. A later export may show that the file is lost. */
 export const markImageless = (fingerprint: string): string => `-${fingerprint}`;
@@ -47,17 +47,16 @@ export async function saveCache(path: string, { definition, scratch }: NightCont
   if (scope === "changes") scratch.unfollowUnseen();
   const hasher = createHash("sha256").update(definition.hash);
   function* encode(): Generator<string> {
-    const followed = scratch.listFollowed()[Symbol.iterator]();
-    for (let isDone = false; !isDone; ) {
-      let text = "";
-      for (let count = 0; count < linesPerWrite && !isDone; count++) {
-        const next = followed.next();
-        if (next.done) isDone = true;
-        else text += `${next.value[0]}\t${next.value[1]}\n`;
-      }
+    let text = "";
+    for (const [number, fingerprint] of scratch.listFollowed()) {
+      text += `${number}\t${fingerprint}\n`;
+      if (text.length < charactersPerWrite) continue;
       hasher.update(text);
       yield text;
+      text = "";
     }
+    hasher.update(text);
+    yield text;
   }
   makeFolder(dirname(path), 0o700);
   await pipeline(encode(), createWriteStream(path, { mode: 0o600 }));

@@ -44,6 +44,7 @@ export interface NightScratch extends Disposable {
   findGroupId(difference: string): string | undefined;
   push(list: ListName, value: unknown): void;
   countOf(list: ListName): number;
+  readAll<T>(list: ListName): IteratorObject<T>;
   readPages<T>(list: ListName, pageSize: number): Iterable<T[]>;
 }
 
@@ -87,6 +88,11 @@ export function openNightScratch(mapping: Pick<FeedMapping, "tables"> = { tables
   const counts = new Map<ListName, number>();
   const countOf = (list: ListName): number => counts.get(list) ?? 0;
 
+  function* readPages<T>(list: ListName, pageSize: number): Generator<T[]> {
+    for (let start = 0; start < countOf(list); start += pageSize)
+      yield Array.from(readPage.list(list, start, pageSize), ([content]) => JSON.parse(content));
+  }
+
   return {
     spool: {
       add: (id, text) => void addPart.run(id, text),
@@ -128,10 +134,8 @@ export function openNightScratch(mapping: Pick<FeedMapping, "tables"> = { tables
       counts.set(list, countOf(list) + 1);
     },
     countOf,
-    *readPages(list, pageSize) {
-      for (let start = 0; start < countOf(list); start += pageSize)
-        yield Array.from(readPage.list(list, start, pageSize), ([content]) => JSON.parse(content));
-    },
+    readAll: <T>(list: ListName) => readPages<T>(list, 1000).flatMap((page) => page.values()),
+    readPages,
     [Symbol.dispose]: () => database.close(),
   };
 }

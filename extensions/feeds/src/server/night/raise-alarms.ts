@@ -17,7 +17,6 @@ import { findPattern, listCommonPatterns } from "./difference-pattern.ts";
 import { drawSample, saveMembers, toMember } from "./group-lists.ts";
 import { matchGroups, readRows } from "./match-groups.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
-import type { ListName } from "./night-scratch.ts";
 
 type AlarmKind = FeedAlarm["kind"];
 
@@ -112,8 +111,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     return alarm;
   }
 
-  const listRows = (list: ListName): IteratorObject<DifferingRow> =>
-    Iterator.from(scratch.readPages<DifferingRow>(list, pageSize)).flatMap((page) => page.values());
+  const listRows = scratch.readAll<DifferingRow>;
 
   async function compareRows(rows: readonly DifferingRow[]): Promise<ComparedCandidate[]> {
     const comparisons = await target.compare(rows.map(({ item }) => item));

@@ -35,16 +35,12 @@ export interface SurveyRequest {
   wasOwnFile(archive: Unread): boolean;
 }
 
-export interface Survey {
+export interface Survey extends Pick<ExportTables, "exportedAtMs" | "completeAtMs"> {
   /** A keyed hash of the tables, and of the files that they name. */
   readonly digest: string;
   /** A keyed hash of the tables alone. */
   readonly tablesDigest: string;
-  /** When the newest table was written, in milliseconds of Unix time. */
-  readonly exportedAtMs: number;
-  /** When the oldest required table was written. */
-  readonly completeAtMs: number;
-  /** When any of its files last changed, in the same unit. */
+  /** When any of its files last changed, in milliseconds of Unix time. */
   readonly changedAtMs: number;
   /** How many of its records the scratch does not list as followed. At most that many are new. */
   readonly unknownCount: number;

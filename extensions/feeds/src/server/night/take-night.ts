@@ -257,11 +257,8 @@ export async function takeNight(deps: NightDeps): Promise<StoredNight | Waiting>
   // new changes, marked rows are treated like all other changes.
   await loadKnownMembers(context, past);
   const isNew = (row: DifferingRow): boolean => findGroupId(context, row) === undefined;
-  const changedPages = Iterator.from(scratch.readPages<DifferingRow>("changed", pageSize));
-  const isDamaged = isTooMany(
-    changedPages.reduce((sum, page) => sum + page.filter(isNew).length, 0),
-    followedCount,
-  );
+  const newCount = scratch.readAll<DifferingRow>("changed").reduce((sum, row) => sum + Number(isNew(row)), 0);
+  const isDamaged = isTooMany(newCount, followedCount);
   await applyCorrections(context, (row) => isDamaged || !isNew(row));
   for (const kind of ["file", "changed", "vanished"] as const) await raiser.raiseAll(kind);
   // The night's own row of a record replaces the one that was held.

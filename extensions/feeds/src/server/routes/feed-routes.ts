@@ -18,8 +18,6 @@ const settingUp = { permission: "register:appoint" } as const;
 const beforeSchema = Type.Optional(Type.String({ description: "The id of the last one of the page before" }));
 
 export async function feedRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
-  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
-
   app.get("/v1/feeds", {
     config: reading,
     schema: {

@@ -9,8 +9,6 @@ import { feedParams, feedSchema, refusalPageSchema, strict } from "./feed-schema
 const optionalText = (description: string) => Type.Optional(Type.String({ maxLength: 64, description }));
 
 export async function refusalRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
-  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
-
   app.get("/v1/feeds/:feed/refusals", {
     config: { permission: "feed:read" },
     schema: {

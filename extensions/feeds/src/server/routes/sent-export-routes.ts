@@ -17,7 +17,6 @@ const keepAliveMs = 10_000;
 export async function sentExportRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
   app.removeAllContentTypeParsers();
   app.addContentTypeParser(exportType, (_request, payload, done) => done(null, payload));
-  app.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
 
   app.get("/v1/feeds/:feed/settings", {
     config,

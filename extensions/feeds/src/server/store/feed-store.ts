@@ -1,6 +1,6 @@
 /** Reads and writes feeds, nights and alarms. Each change is an administrative action. */
-import { createCipheriv, createDecipheriv, hash, randomBytes } from "node:crypto";
-import { decodeHex } from "@attestry/core";
+import { hash } from "node:crypto";
+import { AttestryError, decodeHex, decodeUtf8, encodeUtf8 } from "@attestry/core";
 import type { FeedAlarm, FeedLine, FeedNight } from "@attestry/core/client";
 import { createLock } from "@attestry/core/lock";
 import {
@@ -12,6 +12,7 @@ import {
 } from "@attestry/notary/internal/access";
 import type { AccessControl } from "@attestry/notary/internal/access-store";
 import { createDerivedStore, createSealedStore, type RowChange } from "@attestry/notary/internal/collections";
+import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import type { ItemToWrite } from "../model/feed-target.ts";
 import { alarmRows, detailRows, feedRows, nightRows } from "./feed-collections.ts";
@@ -221,10 +222,6 @@ export const feedPrincipal: Principal = createLocalPrincipal("notary (feeds)");
 
 export const sampleSize = 5;
 
-const cipherName = "aes-256-gcm";
-const nonceBytes = 12;
-const tagBytes = 16;
-
 const foundIdOf = (night: string, page: number): string => hash("sha256", `found ${night} ${page}`).slice(0, 32);
 const listPageIdOf = (list: string, page: number): string => hash("sha256", `list ${list} ${page}`).slice(0, 32);
 const membersIdOf = ({ alarm, night = "" }: MemberList, page: number): string =>
@@ -245,23 +242,22 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
   async function readDetails<T>(id: string): Promise<T | undefined> {
     const [row] = await details.find({ id });
     if (row === undefined) return undefined;
-    const bytes = Buffer.from(row.content, "base64");
-    const decipher = createDecipheriv(cipherName, await loadKey(), bytes.subarray(0, nonceBytes));
-    decipher.setAuthTag(bytes.subarray(-tagBytes));
-    return JSON.parse(
-      String(Buffer.concat([decipher.update(bytes.subarray(nonceBytes, -tagBytes)), decipher.final()])),
-    );
+    const plaintext = decrypt(await loadKey(), Buffer.from(row.content, "base64"));
+    if (plaintext === undefined)
+      throw new AttestryError("UNAVAILABLE_MISMATCH", "A feed's details cannot be decrypted.");
+    return JSON.parse(decodeUtf8(plaintext));
   }
 
-  async function encrypt(id: string, value: unknown): Promise<{ id: string; content: string }> {
-    const nonce = randomBytes(nonceBytes);
-    const cipher = createCipheriv(cipherName, await loadKey(), nonce);
-    const parts = [nonce, cipher.update(JSON.stringify(value)), cipher.final(), cipher.getAuthTag()];
-    return { id, content: Buffer.concat(parts).toString("base64") };
+  async function toRow(id: string, value: unknown): Promise<{ id: string; content: string }> {
+    const content = encrypt(await loadKey(), encodeUtf8(JSON.stringify(value)));
+    return { id, content: Buffer.from(content).toString("base64") };
   }
+
+  const prepareNight = (feed: string, night: StoredNight) => () =>
+    nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) });
 
   async function putDetails(id: string, value: unknown): Promise<void> {
-    const row = await encrypt(id, value);
+    const row = await toRow(id, value);
     await writeLock.run(async () => {
       if ((await details.find({ id })).length > 0) return details.update(row);
       await details.remove({ id }); // one whose seal no longer counts
@@ -305,7 +301,7 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
     async putNight(feed, night, lines) {
       const { id, state, counts } = night;
       if (lines !== undefined) await putDetails(id, lines);
-      const prepare = () => nights.preparePut({ id, feed, summary: JSON.stringify(night) });
+      const prepare = prepareNight(feed, night);
       if (state === "running") await perform(feedPrincipal, "feed-night-started", { feed, night: id }, prepare);
       else await perform(feedPrincipal, "feed-night-ended", { feed, night: id, state, ...counts }, prepare);
     },
@@ -317,17 +313,13 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
     readListPage: (list, page) => readDetails(listPageIdOf(list, page)),
     putListPage: (list, page, items) => putDetails(listPageIdOf(list, page), items),
     updateListPage: (list, page, items) =>
-      writeLock.run(async () => details.update(await encrypt(listPageIdOf(list, page), items))),
+      writeLock.run(async () => details.update(await toRow(listPageIdOf(list, page), items))),
     removeListPage: (list, page) =>
       writeLock.run(async () => void (await details.remove({ id: listPageIdOf(list, page) }))),
     putDismissal: (principal, feed, night, facts) =>
-      perform(principal, "feed-refusals-dismissed", { feed, ...facts }, () =>
-        nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
-      ),
+      perform(principal, "feed-refusals-dismissed", { feed, ...facts }, prepareNight(feed, night)),
     putRestoreNote: (feed, night) =>
-      perform(feedPrincipal, "feed-restore-noted", { feed, night: night.id }, () =>
-        nights.preparePut({ id: night.id, feed, summary: JSON.stringify(night) }),
-      ),
+      perform(feedPrincipal, "feed-restore-noted", { feed, night: night.id }, prepareNight(feed, night)),
     deferRestoreNote: (feed) =>
       access.actions.record(feedPrincipal, "feed-restore-noted", feed === undefined ? {} : { feed }),
     async findDeferredRestoreNote(feed) {
