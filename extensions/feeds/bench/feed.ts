@@ -14,7 +14,7 @@ import { hash, randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
-import { createFeedClient, type FeedCounts, type FeedNight } from "@attestry/core/client";
+import { createFeedClient, type FeedCounts } from "@attestry/core/client";
 import { type Bench, type Figure, measureTime } from "../../../bench/figure.ts";
 import { childPidsOf, peakMegabytes, processorSeconds, startNotary } from "../../../bench/notary-process.ts";
 import { browardExport, browardMapping, writeExport } from "../test-kit/server/feeds.ts";
@@ -69,14 +69,13 @@ async function measureNight(office: Office, expected: Partial<FeedCounts>): Prom
   const feeds = createFeedClient(office);
   const earlierId = (await feeds.get(register)).lastNight?.id;
   const before = treeSeconds(office.pid);
-  let night: FeedNight | undefined;
-  // The answer comes after 20 seconds, even if the notary still reads the export.
-  while (night === undefined || night.id === earlierId || night.state === "running") {
-    const { lastNight, waiting } = await feeds.takeNow(register);
-    if (waiting !== undefined) throw new Error(`the export waits: ${waiting.code}`);
-    night = lastNight;
+  // The answer comes after 20 seconds, even if the notary still reads the export. Asking again would read it again.
+  let state = await feeds.takeNow(register);
+  while (state.lastNight?.id === earlierId || state.lastNight?.state === "running") {
+    assert.equal(state.waiting, undefined);
+    state = await setTimeout(idleMs).then(() => feeds.get(register));
   }
-  assert.partialDeepStrictEqual(night.counts, expected);
+  assert.partialDeepStrictEqual(state.lastNight?.counts, expected);
   await waitUntilIdle(office.pid);
   return treeSeconds(office.pid) - before;
 }

@@ -1,7 +1,7 @@
 /** A feed's state, nights and alarms as lines of text. */
 import { type Output, sanitize } from "@attestry/cli/internal/commands";
 import type { FeedAlarm, FeedDifference, FeedNight, FeedState } from "@attestry/core/client";
-import { describeGroup } from "../pages/describe-group.ts";
+import { describeGroup, describeProblems } from "../pages/feed-sentences.ts";
 import { isUnanswered } from "../server/model/feed-conditions.ts";
 import { words } from "../words/en/register-feeds.ts";
 import { formatProgress } from "./feed-progress.ts";
@@ -53,23 +53,10 @@ export function formatAlarm(alarm: FeedAlarm): string[] {
   ];
 }
 
-export function formatFeed({
-  name,
-  settings,
-  proposed,
-  lastNight,
-  overdueSince,
-  openAlarms,
-  openRefusals,
-  unread = [],
-  awaitedRecords,
-  waiting,
-  publication,
-  counter,
-  progress,
-}: FeedState): string[] {
+export function formatFeed(feed: FeedState): string[] {
+  const { name, settings, proposed, lastNight, openAlarms, openRefusals, publication, counter, progress } = feed;
   const { now, names, texts } = words.publication;
-  const isCutOff = lastNight?.state === "running" && waiting?.code === "failed";
+  const isCutOff = lastNight?.state === "running" && feed.waiting?.code === "failed";
   const inactive = proposed === undefined ? "stopped" : "not approved yet";
   const approval =
     proposed?.settings.target === "cases"
@@ -91,10 +78,8 @@ export function formatFeed({
       ? ["  Its recording desk issues no numbers, since your own system may use the same ones."]
       : []),
     ...(openRefusals ? [`  Not imported, and still open: ${openRefusals}.`] : []),
-    ...unread.map((item) => `  ${formatUnread(item)}`),
-    ...(awaitedRecords ? [`  Accepted, and waiting for an export that has them: ${awaitedRecords} records.`] : []),
-    ...(overdueSince ? [`  No complete export has been written since ${overdueSince}.`] : []),
-    ...(waiting ? [`  ${words.conditions.waiting[waiting.code](waiting.name, waiting.file ?? "")}`] : []),
+    ...(feed.unread ?? []).flatMap((item) => (item.isListed ? `  ${formatUnread(item)}` : [])),
+    ...describeProblems(words, feed, String).map((sentence) => `  ${sentence}`),
     ...(lastNight && !isCutOff ? [`  Last export, ${formatNight(lastNight)}`] : []),
     ...(progress ? [`  ${formatProgress(progress)}`] : []),
   ];

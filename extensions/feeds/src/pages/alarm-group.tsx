@@ -3,8 +3,8 @@ import type { FeedAlarm } from "@attestry/core/client";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
-import { describeGroup } from "./describe-group.ts";
 import type { FeedContext, FeedWords } from "./feed-frame.tsx";
+import { describeGroup } from "./feed-sentences.ts";
 
 type GroupProps = FeedContext & { readonly alarm: FeedAlarm };
 

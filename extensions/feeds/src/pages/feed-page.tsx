@@ -10,6 +10,7 @@ import { Alarms } from "./alarms.tsx";
 import { createFeedsClient } from "./feed-client.ts";
 import { type FeedContext, FeedFrame, type FeedWords } from "./feed-frame.tsx";
 import { setUpHref } from "./feed-hrefs.ts";
+import { describeProblems } from "./feed-sentences.ts";
 import { Delivery, FeedSummary } from "./feed-summary.tsx";
 import { NightProgress } from "./night-progress.tsx";
 import { Nights } from "./nights.tsx";
@@ -23,19 +24,16 @@ export function Page({ words, route }: PageProps<FeedWords>): VNode {
   );
 }
 
-function listConditions({ conditions, publication, refusal }: FeedWords, feed: FeedState, language: string): string[] {
-  const { settings, proposed, overdueSince, waiting, lastNight, awaitedRecords, unread = [] } = feed;
+function listConditions(words: FeedWords, feed: FeedState, language: string): string[] {
+  const { conditions, publication } = words;
+  const { settings, proposed } = feed;
   const wait = proposed?.ledgerWait;
   const approval =
     wait === undefined ? conditions.unapproved : conditions.awaitsMembers(wait.needed, wait.members.join(", "));
   return [
     settings === undefined && proposed === undefined && conditions.stopped,
     proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : approval),
-    overdueSince !== undefined && conditions.overdue(formatTime(new Date(overdueSince), language)),
-    waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
-    ...unread.map(({ path, code, isListed }) => !isListed && `${path}: ${refusal.problems[code]}`),
-    awaitedRecords !== undefined && conditions.awaited(awaitedRecords),
-    Boolean(lastNight?.counts.rejected) && conditions.differs,
+    ...describeProblems(words, feed, (time) => formatTime(new Date(time), language)),
     settings !== undefined && isUnanswered(proposed?.settings ?? settings) && conditions.unanswered,
     feed.publication?.needsChoice === true && proposed?.settings.publishes === undefined && publication.needsChoice,
   ].filter((text) => text !== false);

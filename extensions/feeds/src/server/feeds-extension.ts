@@ -1,4 +1,5 @@
 /** The routes, the stored state and the check for feeds from offices' own systems. */
+import { forbidCaching } from "@attestry/platform/internal/http";
 import type { Finding, OpenExtension, ServerExtension } from "@attestry/registers/internal/extension";
 import { type FeedCode, feedCodes } from "./feed-codes.ts";
 import { createFeeds, type Feeds } from "./feeds.ts";
@@ -30,7 +31,7 @@ export const feedsExtension: ServerExtension<FeedCode> = {
       ...feeds,
       routes: {
         feeds: [feedRoutes, refusalRoutes, sentExportRoutes].map((routes) => (scope) => {
-          scope.addHook("onSend", async (_request, reply) => void reply.header("cache-control", "no-store"));
+          forbidCaching(scope);
           return routes(scope, feeds);
         }),
       },

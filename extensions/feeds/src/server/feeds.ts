@@ -113,6 +113,9 @@ const listLength = definePageSize(100);
 
 const alarmWords = { changed: "changed", file: "with another file, or none", vanished: "vanished" } as const;
 
+/** A request waits for another notary's night as for one of its own. Two that wait must not come back together. */
+const delayIfClaimed = (error: unknown) => (isClaimedElsewhere(error) ? 500 + 1000 * Math.random() : undefined);
+
 function pageOf<T extends { readonly id: string }>(oldestFirst: readonly T[], before: string | undefined): T[] {
   const end = before === undefined ? oldestFirst.length : oldestFirst.findIndex(({ id }) => id === before);
   return oldestFirst.slice(0, Math.max(end, 0)).slice(-listLength()).reverse();
@@ -240,7 +243,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
     };
     const dismissing = retry(
       () => nightLock.run([feed.name], () => claims.run(feed.name, work)),
-      (error) => (isClaimedElsewhere(error) && !signal.aborted ? 500 + 1000 * Math.random() : undefined),
+      (error) => (signal.aborted ? undefined : delayIfClaimed(error)),
     );
     await withTimeout(answerTimeoutMs, dismissing, () => (hasBegun ? dismissing : Promise.reject(busyError)));
   }
@@ -251,12 +254,7 @@ export function createFeeds(deps: FeedsDeps): Feeds {
 
   /** Resolves within a client's time limit, while the work may go on. */
   async function lookNow(name: string, isComplete: boolean): Promise<void> {
-    // It waits for another notary's night as for one of its own. Two that wait must not come back together.
-    const looking = retry(
-      () => look(name, isComplete),
-      (error) => (isClaimedElsewhere(error) ? 500 + 1000 * Math.random() : undefined),
-      { signal: stopping.signal },
-    );
+    const looking = retry(() => look(name, isComplete), delayIfClaimed, { signal: stopping.signal });
     await withTimeout(answerTimeoutMs, looking, () => void looking.catch((error: unknown) => warn(name, error)));
   }
 

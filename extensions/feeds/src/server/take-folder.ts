@@ -10,10 +10,8 @@ import type { ExportSource, Unread } from "./sources/export-source.ts";
 import { type FoundExport, findExports, type Waiting } from "./sources/find-exports.ts";
 import { withoutDigits } from "./sources/named-day.ts";
 import { chooseArchivesOf, createMappedMatcher, type TableSet } from "./sources/table-sets.ts";
-import { listSignaturesToRepeat } from "./store/accepted-groups.ts";
-import { type FeedPast, readFeedPast } from "./store/feed-past.ts";
-import { filterUnlisted, findRefusalNight, isUnread, readRefusalEntries } from "./store/refusal-list.ts";
-import { listSettledNights, takeSets } from "./take-sets.ts";
+import { filterUnlisted, isUnread } from "./store/refusal-list.ts";
+import { readTakenExports, type TakenExports, takeSets } from "./take-sets.ts";
 
 /** An export without a last file counts as complete when none of its files has changed for this long. */
 const quietMs = 10 * 60_000;
@@ -36,11 +34,7 @@ export interface FolderLook {
 }
 
 /** Returns the export under another signature if an archive that its night ignored was mended, which changes no table. */
-async function createMendFinder(
-  store: NightDeps["store"],
-  { nights }: FeedPast,
-): Promise<(item: FoundExport) => FoundExport> {
-  const entries = findRefusalNight(nights)?.refusals?.hasUnread ? await readRefusalEntries(store, nights) : [];
+function createMendFinder({ past: { nights }, entries }: TakenExports): (item: FoundExport) => FoundExport {
   const ignored = entries
     .filter((entry) => isUnread(entry) && !entry.isDismissed)
     .map(({ file, night }) => ({ file, signature: nights.find(({ id }) => id === night)?.signature }));
@@ -79,10 +73,8 @@ export async function takeFolder(
   const nowMs = now() * 1000;
   const found = root === undefined ? undefined : findExports(root, folder, mapping, nowMs);
   if (found === undefined) return { waiting: { name: folder, code: "no_folder" } };
-  const signatures = new Set((await listSettledNights(nightDeps)).map(({ signature }) => signature));
-  const past = await readFeedPast(store, definition.name);
-  const toRepeat = listSignaturesToRepeat(past);
-  const findMend = await createMendFinder(store, past);
+  const taken = await readTakenExports(nightDeps);
+  const { past, signatures, toRepeat } = taken;
   const quietSinceMs = isComplete || mapping.doneFile !== undefined ? undefined : nowMs - quietMs;
   const incomplete: IncompleteExport[] = [];
   const nightNames = new Set(past.nights.map(({ name }) => name));
@@ -144,7 +136,7 @@ export async function takeFolder(
     isComplete || changedAtMs <= nowMs - quietMs;
   const unread = isQuiet(found) ? [...found.unread] : [];
   let settledNewest: FoundExport | undefined;
-  for (const item of Iterator.from(found.exports).map(findMend)) {
+  for (const item of Iterator.from(found.exports).map(createMendFinder(taken))) {
     await yieldToRequests();
     const isSettled = signatures.has(item.signature) && !toRepeat.has(item.signature);
     if (item.waiting === undefined) settledNewest = isSettled ? item : undefined;

@@ -8,27 +8,34 @@ import type { ExportSource } from "./sources/export-source.ts";
 import { findMissingFile, type Waiting } from "./sources/find-exports.ts";
 import { type MappedFile, maxHoldMs, type TableSet } from "./sources/table-sets.ts";
 import { listSignaturesToRepeat, precedesAcceptance } from "./store/accepted-groups.ts";
-import { readFeedPast } from "./store/feed-past.ts";
+import { type FeedPast, readFeedPast } from "./store/feed-past.ts";
 import type { StoredNight } from "./store/feed-store.ts";
-import { countOpenRefusals, listUnmerged, readRefusalEntries } from "./store/refusal-list.ts";
+import { listUnmerged, type RefusalEntry, readRefusalEntries } from "./store/refusal-list.ts";
 
-/** The nights whose exports need not be read again. Other settings give refused rows and unreadable tables another try. */
-export async function listSettledNights({
-  definition,
-  store,
-}: Pick<NightDeps, "definition" | "store">): Promise<StoredNight[]> {
-  const nights = await store.listNights(definition.name);
-  const hasOtherSettings = (night: StoredNight): boolean => night.definition !== definition.hash;
-  const mayRetry = (night: StoredNight): boolean =>
-    hasOtherSettings(night) &&
-    night.counts.refused > 0 &&
-    (definition.mapping.scope === "changes" || night === nights.at(-1));
-  const entries = nights.some(mayRetry) && countOpenRefusals(nights) > 0 ? await readRefusalEntries(store, nights) : [];
+/** What the feed had taken and refused before a look at its folder. */
+export interface TakenExports {
+  readonly past: FeedPast;
+  readonly entries: readonly RefusalEntry[];
+  /** The nights whose exports need not be read again. Other settings give refused rows and unreadable tables another try. */
+  readonly settled: readonly StoredNight[];
+  readonly signatures: ReadonlySet<string | undefined>;
+  readonly toRepeat: ReadonlySet<string>;
+}
+
+export async function readTakenExports({ definition, store }: SetDeps): Promise<TakenExports> {
+  const past = await readFeedPast(store, definition.name);
+  const entries = await readRefusalEntries(store, past.nights);
   const openIds = new Set(entries.flatMap(({ refusal, isDismissed, night }) => (refusal && !isDismissed ? night : [])));
-  return nights.filter((night) => {
-    if (night.state === "unreadable") return !hasOtherSettings(night);
-    return night.state !== "running" && !(mayRetry(night) && openIds.has(night.id));
-  });
+  const mayRetry = (night: StoredNight): boolean =>
+    night.state === "unreadable" ||
+    (night.counts.refused > 0 &&
+      openIds.has(night.id) &&
+      (definition.mapping.scope === "changes" || night === past.nights.at(-1)));
+  const settled = past.nights.filter(
+    (night) => night.state !== "running" && (night.definition === definition.hash || !mayRetry(night)),
+  );
+  const signatures = new Set(settled.map(({ signature }) => signature));
+  return { past, entries, settled, signatures, toRepeat: listSignaturesToRepeat(past) };
 }
 
 /** An archive without a day may be overwritten each night, so its name does not say which night it is. */
@@ -74,59 +81,28 @@ export interface SetFolder {
 
 type SetDeps = Omit<NightDeps, "source">;
 
-/** What the feed had taken and refused before this look at its sets. */
-async function readSetHistory(deps: SetDeps) {
-  const past = await readFeedPast(deps.store, deps.definition.name);
-  const settled = await listSettledNights(deps);
-  const entries = await readRefusalEntries(deps.store, past.nights);
-  return {
-    past,
-    settled,
-    entries,
-    signatures: new Set(settled.map(({ signature }) => signature)),
-    toRepeat: listSignaturesToRepeat(past),
-    lastSet: findLastSet(past.nights),
-    // Merging has refused each record that two sets have, and has held no row for its file.
-    hasUnmerged: listUnmerged(entries, past.nights).some(
-      ({ refusal }) => refusal?.code === "twice" || refusal?.code === "file_missing",
-    ),
-  };
-}
-
-type SetHistory = Awaited<ReturnType<typeof readSetHistory>>;
-
-function gatherSetFacts(deps: SetDeps, folder: SetFolder, history: SetHistory, set: TableSet) {
+/** Undefined if the set is settled. */
+function gatherSetFacts(deps: SetDeps, folder: SetFolder, taken: TakenExports, set: TableSet) {
   const { key, name, files, ownFiles } = set;
   const stats = ownFiles.map(({ path, size, modifiedAtMs }) => [path, size, modifiedAtMs]);
   const signature = hash("sha256", JSON.stringify(["set", name, stats.sort()]));
-  const isKnown = history.signatures.has(signature) || folder.repeated.has(deps.definition.hash + signature);
-  const isDue = history.toRepeat.has(signature);
-  const isOvertaken = history.lastSet !== undefined && key !== "" && isEarlierSet(key, history.lastSet);
+  const isKnown = taken.signatures.has(signature) || folder.repeated.has(deps.definition.hash + signature);
+  const isDue = taken.toRepeat.has(signature);
+
+  const lastSet = findLastSet(taken.past.nights);
+  const isOvertaken = lastSet !== undefined && key !== "" && isEarlierSet(key, lastSet);
   const isNewestSet = set === folder.sets.at(-1) && !isOvertaken;
-  const isSettled = isKnown && !isDue && !(isNewestSet && folder.readsAgain);
+  if (isKnown && !isDue && !(isNewestSet && folder.readsAgain)) return undefined;
+
   const tablePaths = files.map(({ path }) => path);
   const restedMs = deps.now() * 1000 - Math.max(findLatest(files, "changedAtMs"), findLatest(files, "modifiedAtMs"));
   return {
-    isSettled,
-    // A folder may keep years of settled sets, so these two are not worked out for them.
-    mergedState: isSettled ? undefined : findMergedState(ownFiles, folder.name, history.past.nights),
-    missing: isSettled ? undefined : findMissingFile(deps.definition.mapping, name, tablePaths),
+    mergedState: findMergedState(ownFiles, folder.name, taken.past.nights),
+    missing: findMissingFile(deps.definition.mapping, name, tablePaths),
     holdsLaterSets: restedMs <= maxHoldMs && !isOvertaken,
     // A set that is taken again for an accepted group was complete before.
     night: { signature, isNewestSet, tablePaths, quietSinceMs: isDue ? undefined : deps.quietSinceMs },
   };
-}
-
-type SetFacts = ReturnType<typeof gatherSetFacts>;
-
-function decideSet(facts: SetFacts, folder: SetFolder, history: SetHistory, name: string): "skip" | "take" | Waiting {
-  const decision = firstMatch<"skip" | Waiting | undefined>([
-    [facts.isSettled, "skip"],
-    [facts.mergedState === "taken" && !history.hasUnmerged, "skip"],
-    [facts.missing !== undefined, facts.missing],
-    [folder.changedAtMs > (facts.night.quietSinceMs ?? Number.POSITIVE_INFINITY), { name, code: "changing" }],
-  ]);
-  return decision ?? "take";
 }
 
 /**
@@ -138,11 +114,15 @@ export async function takeSets(
   folder: SetFolder,
   run: (deps: NightDeps) => Promise<StoredNight | Waiting | undefined>,
 ): Promise<Waiting | undefined> {
-  const history = await readSetHistory(deps);
-  const { past, settled, entries } = history;
+  const taken = await readTakenExports(deps);
+  const { past, settled, entries } = taken;
+  // Merging has refused each record that two sets have, and has held no row for its file.
+  const hasUnmerged = listUnmerged(entries, past.nights).some(
+    ({ refusal }) => refusal?.code === "twice" || refusal?.code === "file_missing",
+  );
   const incomplete = [...(deps.incomplete ?? [])];
 
-  function take(set: TableSet, { night, mergedState }: SetFacts): ReturnType<typeof run> {
+  function take(set: TableSet, night: Partial<NightDeps>, addsOnly: boolean): ReturnType<typeof run> {
     const place = placeOfSet(set);
     return run({
       ...deps,
@@ -152,7 +132,7 @@ export async function takeSets(
       place,
       incomplete,
       isBacklog: !past.nights.some(({ state }) => state === "taken"),
-      addsOnly: mergedState !== undefined,
+      addsOnly,
       sameNights: settled.filter((other) => place && other.place === place && !precedesAcceptance(other, past)),
     });
   }
@@ -160,19 +140,25 @@ export async function takeSets(
   let waiting: Waiting | undefined;
   for (const set of folder.sets) {
     await yieldToRequests();
-    const facts = gatherSetFacts(deps, folder, history, set);
-    const decision = decideSet(facts, folder, history, set.name);
-    if (decision === "skip") continue;
+    const facts = gatherSetFacts(deps, folder, taken, set);
+    if (facts === undefined) continue;
 
-    const { signature } = facts.night;
-    const result = decision === "take" ? await take(set, facts) : decision;
+    const { mergedState, missing, night } = facts;
+    const obstacle = firstMatch<"merged" | Waiting | undefined>([
+      [mergedState === "taken" && !hasUnmerged, "merged"],
+      [missing !== undefined, missing],
+      [folder.changedAtMs > (night.quietSinceMs ?? Number.POSITIVE_INFINITY), { name: set.name, code: "changing" }],
+    ]);
+    if (obstacle === "merged") continue;
+
+    const result = obstacle ?? (await take(set, night, mergedState !== undefined));
     if (result === undefined) continue;
     if ("code" in result) {
       if (result.code === "changing" || facts.holdsLaterSets) return result;
-      const place = placeOfSet(set) ?? signature;
+      const place = placeOfSet(set) ?? night.signature;
       incomplete.push({ name: set.name, place, file: result.file });
       if (!entries.some(({ origins }) => origins.includes(place))) waiting = result;
-    } else if (settled.some(({ id }) => id === result.id)) folder.repeated.add(deps.definition.hash + signature);
+    } else if (settled.some(({ id }) => id === result.id)) folder.repeated.add(deps.definition.hash + night.signature);
     else waiting = undefined;
   }
   return waiting;

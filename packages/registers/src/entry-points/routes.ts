@@ -6,4 +6,4 @@ export { registerLimits } from "../routes/register-limits.ts";
 export type { RegisterRouteContext } from "../routes/register-route-context.ts";
 export { findKnownSender, hasKeyProof, viewerOf } from "../routes/request-viewer.ts";
 export { rulesChangeSchema } from "../routes/rule-routes.ts";
-export { hashSchema, nameSchema, strict, timeSchema } from "../routes/value-schemas.ts";
+export { hashSchema, nameSchema, optionalFlag, optionalText, strict, timeSchema } from "../routes/value-schemas.ts";

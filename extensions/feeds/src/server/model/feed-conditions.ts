@@ -28,31 +28,21 @@ export const hasProblem = (feed: FeedState): boolean =>
   listConditions(feed).some(({ condition }) => problems.some((problem) => problem === condition));
 
 /** Empty for a feed that is stopped, and awaits no export. */
-export function listConditions({
-  settings,
-  proposed,
-  lastNight,
-  overdueSince,
-  openAlarms,
-  openRefusals,
-  unread = [],
-  waiting,
-  awaitedRecords,
-  publication,
-}: FeedState): ConditionFacts[] {
+export function listConditions(feed: FeedState): ConditionFacts[] {
+  const { settings, proposed, lastNight, overdueSince, openAlarms, openRefusals, unread = [], awaitedRecords } = feed;
   const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
   // A notice tells of a feed's last problem, and this one follows from a person's own decision.
   if (awaitedRecords !== undefined) conditions.unshift({ condition: "awaited", count: awaitedRecords });
   if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
   if (openRefusals !== undefined) conditions.push({ condition: "refused", count: openRefusals });
   if (unread.some(({ isListed }) => !isListed)) conditions.push({ condition: "unread" });
-  if (waiting?.code === "failed") conditions.push({ condition: "failed" });
+  if (feed.waiting?.code === "failed") conditions.push({ condition: "failed" });
   if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
   if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
   if (lastNight?.counts.rejected) conditions.push({ condition: "differs", count: lastNight.counts.rejected });
   if (conditions.length === 0) conditions.push({ condition: lastNight === undefined ? "untried" : "working" });
   // A notice tells of a feed's last problem, which a question must not displace.
   if (isUnanswered(settings)) conditions.unshift({ condition: "unanswered" });
-  if (publication?.needsChoice) conditions.unshift({ condition: "unchosen" });
+  if (feed.publication?.needsChoice) conditions.unshift({ condition: "unchosen" });
   return conditions;
 }

@@ -1,4 +1,5 @@
 import { principalOf } from "@attestry/notary/internal/access";
+import { optionalFlag, optionalText, strict } from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Feeds } from "../feeds.ts";
@@ -10,12 +11,11 @@ import {
   nightReportSchema,
   nightSchema,
   settingsSchema,
-  strict,
 } from "./feed-schemas.ts";
 
 const reading = { permission: "feed:read" } as const;
 const settingUp = { permission: "register:appoint" } as const;
-const beforeSchema = Type.Optional(Type.String({ description: "The id of the last one of the page before" }));
+const beforeSchema = optionalText("The id of the last one of the page before");
 
 export async function feedRoutes(app: FastifyInstance, feeds: Feeds): Promise<void> {
   app.get("/v1/feeds", {
@@ -134,9 +134,7 @@ export async function feedRoutes(app: FastifyInstance, feeds: Feeds): Promise<vo
         {
           state: Type.Enum(["accepted", "rejected"]),
           reason: Type.String({ maxLength: 512 }),
-          isAdoption: Type.Optional(
-            Type.Boolean({ description: "Accepts a changed parent as an adoption, which seals the original" }),
-          ),
+          isAdoption: optionalFlag("Accepts a changed parent as an adoption, which seals the original"),
         },
         strict,
       ),

@@ -2,13 +2,12 @@
 
 import { badRowCodes, tableFaultCodes } from "@attestry/intake/feed";
 import { defineResource } from "@attestry/platform/internal/http";
-import { ledgerWaitSchema } from "@attestry/registers/internal/routes";
+import { ledgerWaitSchema, optionalFlag, optionalText, strict } from "@attestry/registers/internal/routes";
 import type { TInteger } from "typebox";
 import { Type } from "typebox";
 import { unreadCodes } from "../sources/export-source.ts";
 import { progressSchema } from "./progress-schema.ts";
 
-export const strict = { additionalProperties: false } as const;
 const countSchema = Type.Integer({ minimum: 0 });
 const count = (description: string): TInteger => Type.With(countSchema, { description });
 const timeSchema = Type.String({ description: "ISO 8601" });
@@ -18,6 +17,7 @@ const nameSchema = Type.String({
   description: "A feed's name: lower-case letters, digits, hyphens and single spaces. A register's feed has its name",
 });
 const idSchema = Type.String({ pattern: "^[0-9a-f]{32}$", description: "An id of 32 hexadecimal digits" });
+const numberSchema = optionalText("Absent if the row has none, or the caller may not know it");
 
 export const feedParams = Type.Object({ feed: nameSchema }, strict);
 export const feedItemParams = Type.Object({ feed: nameSchema, id: idSchema }, strict);
@@ -45,11 +45,7 @@ export const settingsSchema = defineResource(
     overdueHours: Type.Optional(
       Type.Integer({ minimum: 1, maximum: 9000, description: "After how many hours an export is missing. Default 36" }),
     ),
-    repeatsFiles: Type.Optional(
-      Type.Boolean({
-        description: "Whether each export has the files of all its rows, so that a missing one is an alarm",
-      }),
-    ),
+    repeatsFiles: optionalFlag("Whether each export has the files of all its rows, so that a missing one is an alarm"),
     mapping: Type.Unknown({ description: "The tables and their columns (docs/format/feed.md)" }),
   },
   strict,
@@ -71,7 +67,7 @@ const refusalSchema = defineResource("FeedRefusal", "Why a row was not taken. It
   row: Type.Optional(count("The line in that table, from 1")),
   column: Type.Optional(Type.String()),
   field: Type.Optional(Type.String()),
-  detail: Type.Optional(Type.String({ description: "What the register's rules say, in English" })),
+  detail: optionalText("What the register's rules say, in English"),
 });
 
 const exportProblems = [
@@ -91,16 +87,16 @@ const openRefusalSchema = defineResource(
     name: Type.String({ description: "The name of its export" }),
     since: timeSchema,
     count: count("How many it stands for"),
-    number: Type.Optional(Type.String({ description: "Absent if the row has none, or the caller may not know it" })),
+    number: numberSchema,
     refusal: Type.Optional(refusalSchema),
-    awaitsFile: Type.Optional(Type.Boolean({ description: "The row is kept, and is taken once its file comes" })),
+    awaitsFile: optionalFlag("The row is kept, and is taken once its file comes"),
     problem: Type.Optional(
       Type.Enum([...exportProblems, ...unreadCodes, "unlisted", "lost"], {
         description:
           "Set unless it is a row. `unlisted`: rows beyond the first 10,000. `lost`: the stored list is gone. `export_lost`: a restore may have lost the exports since its backup",
       }),
     ),
-    file: Type.Optional(Type.String({ description: "The table, folder or archive that the problem is about" })),
+    file: optionalText("The table, folder or archive that the problem is about"),
   },
 );
 
@@ -136,7 +132,7 @@ export const nightSchema = defineResource("FeedNight", "One export, and what has
 
 const lineSchema = defineResource("FeedLine", "A record of a night that was not just unchanged", {
   outcome: Type.Enum(["added", "corrected", "refused", "alarming", "rejected", "outdated"]),
-  number: Type.Optional(Type.String({ description: "Absent if the row has none, or the caller may not know it" })),
+  number: numberSchema,
   changed: Type.Optional(Type.Array(Type.String(), { description: "The parts that differ, such as `field kind`" })),
   refusal: Type.Optional(refusalSchema),
   alarm: Type.Optional(idSchema),
@@ -155,7 +151,7 @@ const differenceSchema = defineResource("FeedDifference", "One way in which an e
   part: Type.Enum(["field", "entry", "holder", "parcel", "reference", "state", "file", "record"], {
     description: "`record`: its values differ, and cannot be compared one by one",
   }),
-  name: Type.Optional(Type.String({ description: "The field, or the kind of entry" })),
+  name: optionalText("The field, or the kind of entry"),
   before: Type.Optional(Type.String()),
   after: Type.Optional(Type.String()),
 });
@@ -182,11 +178,8 @@ export const alarmSchema = defineResource("FeedAlarm", "A difference that a pers
   raisedAt: timeSchema,
   lastSeenAt: Type.Optional({ ...timeSchema, description: "The start of the last night that had this difference" }),
   count: Type.Optional(count("Set if it is a group, which stands for that many records")),
-  isUniform: Type.Optional(
-    Type.Boolean({
-      description:
-        "The group's records all differ in the same way, so accepting it changes them all. Accepting another group raises an alarm for each of 1,000",
-    }),
+  isUniform: optionalFlag(
+    "The group's records all differ in the same way, so accepting it changes them all. Accepting another group raises an alarm for each of 1,000",
   ),
   sample: Type.Optional(
     Type.Array(
@@ -205,14 +198,11 @@ export const alarmSchema = defineResource("FeedAlarm", "A difference that a pers
   reviewCount: Type.Optional(
     count("With `count`: how many of those records it keeps under review now. Absent for an alarm of version 0.5.0"),
   ),
-  isLoss: Type.Optional(Type.Boolean({ description: "The export merely lacks a row, an image or values" })),
-  isRestored: Type.Optional(
-    Type.Boolean({
-      description:
-        "Later exports have what was missing, or have raised single alarms for it. It puts nothing under review, and cannot be accepted",
-    }),
+  isLoss: optionalFlag("The export merely lacks a row, an image or values"),
+  isRestored: optionalFlag(
+    "Later exports have what was missing, or have raised single alarms for it. It puts nothing under review, and cannot be accepted",
   ),
-  number: Type.Optional(Type.String({ description: "Absent if the caller may not know it" })),
+  number: optionalText("Absent if the caller may not know it"),
   differences: Type.Array(differenceSchema, { description: "With values, if the caller may see them" }),
   newScan: newScanSchema,
   obstacle: Type.Optional(obstacleSchema),
@@ -232,10 +222,8 @@ export const feedSchema = defineResource("FeedState", "A feed", {
       {
         settings: settingsSchema,
         ledgerWait: Type.Optional(ledgerWaitSchema),
-        proposal: Type.Optional(
-          Type.String({
-            description: "The change of the register's rules; absent if it has lapsed. For cases, the settings' hash",
-          }),
+        proposal: optionalText(
+          "The change of the register's rules; absent if it has lapsed. For cases, the settings' hash",
         ),
       },
       { description: "Settings that are not approved yet. Until then, `settings` apply, if there are any" },

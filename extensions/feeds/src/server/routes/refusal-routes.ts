@@ -1,10 +1,11 @@
 /** What a feed has not taken, and its dismissal. */
 
 import { principalOf } from "@attestry/notary/internal/access";
+import { strict } from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Feeds } from "../feeds.ts";
-import { feedParams, feedSchema, refusalPageSchema, strict } from "./feed-schemas.ts";
+import { feedParams, feedSchema, refusalPageSchema } from "./feed-schemas.ts";
 
 const optionalText = (description: string) => Type.Optional(Type.String({ maxLength: 64, description }));
 

@@ -3,11 +3,12 @@ import { PassThrough } from "node:stream";
 import { isAttestryError } from "@attestry/core";
 import { principalOf } from "@attestry/notary/internal/access";
 import { streamBody } from "@attestry/platform/internal/http";
+import { optionalFlag, strict } from "@attestry/registers/internal/routes";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import type { Feeds } from "../feeds.ts";
 import { receiveExport } from "../sources/sent-export.ts";
-import { feedParams, settingsSchema, strict } from "./feed-schemas.ts";
+import { feedParams, settingsSchema } from "./feed-schemas.ts";
 
 const exportType = "application/vnd.attestry.feed-export";
 const config = { permission: "object:store" } as const;
@@ -35,7 +36,7 @@ export async function sentExportRoutes(app: FastifyInstance, feeds: Feeds): Prom
       querystring: Type.Object(
         {
           name: Type.String({ minLength: 1, maxLength: 128, description: "The name of the export's folder" }),
-          plan: Type.Optional(Type.Boolean({ description: "Take nothing, and say which files' content is needed" })),
+          plan: optionalFlag("Take nothing, and say which files' content is needed"),
         },
         strict,
       ),

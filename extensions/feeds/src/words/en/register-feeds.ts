@@ -34,6 +34,7 @@ export const words = {
     unapproved: "Awaiting approval",
     overdue: "An export is missing",
     unreadable: "The last export cannot be read",
+    differs: "A rejected change is still exported",
     alarms: (count: number): string => `Open alarms: ${count}`,
     awaited: (count: number): string => `Accepted records waiting for an export: ${count}`,
   },

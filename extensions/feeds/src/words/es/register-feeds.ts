@@ -33,6 +33,7 @@ export const words: typeof en = {
     unapproved: "Pendiente de aprobación",
     overdue: "Falta una exportación",
     unreadable: "La última exportación no se puede leer",
+    differs: "Aún se exporta un cambio rechazado",
     alarms: (count) => `Alarmas abiertas: ${count}`,
     awaited: (count) => `Inscripciones aceptadas en espera: ${count}`,
   },

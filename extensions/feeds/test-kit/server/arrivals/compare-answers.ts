@@ -20,6 +20,7 @@ function withoutChance(text: string): string {
   return withoutRandom(text.replace(/(localhost|127\.0\.0\.1):\d+/g, "host.example"))
     .replace(/\d\d?:\d\d(:\d\d)?( [AP]M)?/g, "CLOCK")
     .replace(/\b(version|applications?|entry)([ =/])\d+(: \d+)?/gi, "$1$2N")
+    .replace(/&code=[0-9a-f]{12}\b/g, "&code=CODE")
     .replaceAll(today, "TODAY")
     .replace(/^(Grantor|Grantee|Parcel) \d+\./, "$1 N.")
     .replace(/( · Version N)+/g, "");
