@@ -1,7 +1,9 @@
 // A recorder follows its own system, whose export has Broward County's layout.
 import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { createFeedClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
 import { look, openBrowser, openPage, startPortal } from "../../../../packages/portal/test-kit/browser.ts";
 import { dropPaths } from "../../../../packages/portal/test-kit/drag.ts";
@@ -23,6 +25,9 @@ const narrow = { width: 320, height: 740 };
 const press = (scope: Page | Locator, name: string) => scope.getByRole("button", { name, exact: true }).press("Enter");
 const follow = (page: Page, name: string | RegExp) => page.locator("main").getByRole("link", { name }).first().click();
 const shows = (scope: Page | Locator, text: string | RegExp) => scope.getByText(text).first().waitFor();
+const chooseColumn = (page: Page, meaning: string, column: string) =>
+  page.getByRole("group", { name: meaning }).getByRole("combobox").first().selectOption(column);
+const repeatsFiles = "Does each export repeat the files of all its rows?";
 
 /** The pictures of these pages, once the browser has drawn each. */
 async function readPictures(images: Locator, count: number): Promise<string[]> {
@@ -57,6 +62,9 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await follow(admin, "Recorded instruments");
     await dropPaths(admin.locator(".file-drop"), [sample]);
     await shows(admin, "They are named like images/1001.tif");
+    await shows(admin, /cfn\.txt: Record’s number/);
+    await chooseColumn(admin, "Record’s number", "1");
+    await chooseColumn(admin, "ID that the tables share", "1");
     await shows(admin, "night-cfn.txt, row 2, Column 4: Its code has no meaning assigned.");
     await shows(admin, /^These columns are not imported: Column 3, .*Column 10\.$/);
     await admin.getByLabel("“FJ” means").selectOption("lien");
@@ -67,6 +75,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     assert.ok(await admin.getByRole("button", { name: "Save" }).isDisabled(), "the scope is not guessed");
     await admin.getByLabel("What does each export have?").selectOption("full");
     await admin.getByLabel("The date 01/02/2016 is").selectOption("month-day-year");
+    assert.ok(await admin.getByRole("button", { name: "Save" }).isDisabled(), "nor whether files are repeated");
+    await admin.getByLabel(repeatsFiles).selectOption("true");
     await admin
       .locator(".feeds__record", {
         hasText: /1001.*Mortgage.*January 2, 1996.*1000\.00.*PINE GLEN.*ESPARZA.*images\/1001\.tif/,
@@ -194,6 +204,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await follow(admin, "Change the settings");
     assert.equal(await admin.getByLabel("“FJ” means").inputValue(), "lien");
     assert.equal(await admin.getByLabel("What does each export have?").inputValue(), "full");
+    assert.equal(await admin.getByLabel(repeatsFiles).inputValue(), "true");
     await admin.getByLabel("The export arrives").selectOption("sender");
     await admin.getByRole("radio", { name: /^Proofs only/ }).check();
     await look(admin, "feed-change-phone");
@@ -226,7 +237,7 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await look(visitor, "feed-proofs-verify");
   });
 
-  await t.test("a camera vendor's export needs only its scope, and a custodian approves it", async () => {
+  await t.test("a camera vendor's export needs only three answers, and a custodian approves it", async () => {
     const night = join(root, "cases", "night-1");
     const table =
       "File Name,ID,Title,Owner,Recorded On\nstop.mp4,26-004711,Traffic stop,R. Diaz,2026-12-30T15:05:00-08:00";
@@ -237,6 +248,8 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await follow(admin, "Cases and their recordings");
     await admin.getByLabel("Or choose the whole folder").setInputFiles(night);
     await admin.getByLabel("What does each export have?").selectOption("changes");
+    await admin.getByLabel(repeatsFiles).selectOption("false");
+    await chooseColumn(admin, "Record’s number", "File Name");
     await press(admin, "Save");
     await follow(admin, "See the nights and alarms");
     const custodian =
@@ -251,5 +264,31 @@ test("a feed is set up, approved and followed in the browser", async (t) => {
     await shows(admin, "New: 1 · Corrected: 0 · Refused: 0");
     await goTo(custodian, "/vault/cases");
     await shows(custodian, "26-004711");
+  });
+
+  await t.test("an earlier feed is asked whether it repeats files, and then reports a deleted one", async () => {
+    const feeds = createFeedClient({ url: server.url, token: server.token });
+    const tables = [{ file: "t.csv", number: "{no}", fields: { name: "{name}" }, files: ["{no}.tif"] }];
+    const mapping = { scope: "full", tables };
+    await feeds.propose("births", { target: "register", publishes: "proofs", folder: "births", mapping });
+    writeExport(join(root, "births"), { "t.csv": "no,name\nB1,Ana Diaz", "B1.tif": tiffOf("B1") });
+    await feeds.takeNow("births");
+    rmSync(join(root, "births", "B1.tif"));
+    await goTo(admin, "/staff/feeds/births");
+    await shows(admin, "A deleted file may not raise an alarm.");
+    await look(admin, "feed-unanswered-phone");
+
+    await follow(admin, "Change the settings");
+    await admin.getByLabel(repeatsFiles).selectOption("true");
+    await press(admin, "Save");
+    await follow(admin, "See the nights and alarms");
+    await press(admin, "Process the exports now");
+    await shows(admin, "Raised an alarm: 1");
+    assert.equal(await admin.getByText("A deleted file may not raise an alarm.").count(), 0);
+
+    const session = await sessionOf(server, "Eve Ott", "registrar");
+    const registrar = (await openPage(t, `${server.url}/staff/feeds/births`, session)) ?? assert.fail();
+    await shows(registrar, "The copy here is kept either way.");
+    await look(registrar, "feed-missing-file");
   });
 });
