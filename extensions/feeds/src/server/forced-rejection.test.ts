@@ -3,7 +3,8 @@ import { test } from "node:test";
 import { startRecorder } from "../../test-kit/server/publishing-office.ts";
 
 test("rejecting an alarm that cannot be accepted publishes no image until a clerk releases it", async (t) => {
-  const { clerk, visitor, send, decideAll } = await startRecorder(t);
+  const { clerk, visitor, send, decideAll, stopRepeatingFiles } = await startRecorder(t);
+  await stopRepeatingFiles();
   const shielded = { name: "CEDARS, IDA" };
   const hidden = [{ page: 1, left: 0, top: 0, width: 0.5, height: 0.5 }];
   await send({ 1: shielded, 2: {} });

@@ -24,7 +24,8 @@ const rowsOf = (rowOf: (number: string) => Rows[string]): Rows =>
 const rewritten = rowsOf((number) => ({ image: `new ${number}` }));
 
 test("one decision takes all rewritten images", async (t) => {
-  const { admin, registrar, send, findSteps, listPublicImages } = await startRecorder(t);
+  const { admin, registrar, send, findSteps, listPublicImages, stopRepeatingFiles } = await startRecorder(t);
+  await stopRepeatingFiles();
   const endingOf = async (image: string) =>
     (await findSteps(tiffOf(image))).map(({ ended }) => ended?.reason ?? "none");
   const listOpen = () => registrar.listAlarms(register, { state: "open" });

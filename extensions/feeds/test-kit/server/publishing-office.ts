@@ -41,6 +41,8 @@ export interface PublishingOffice extends FeedOffice {
   readonly visitor: CounterClient;
   readonly clerk: CounterClient;
   send(rows: Rows): Promise<Partial<FeedCounts>>;
+  /** Says in the settings that an export has only new and changed images. */
+  stopRepeatingFiles(): Promise<void>;
   decideAll(state: "accepted" | "rejected"): Promise<void>;
   /** Empties the feed's folder, so that an accepted group must wait for the next export. */
   deleteExports(): void;
@@ -71,6 +73,10 @@ export async function startRecorder(t: TestContext, options: Partial<ServerOptio
       );
       const index = [["no", ...Object.keys(usual)], ...lines].map((cells) => cells.join("|")).join("\n");
       return countsOf(await office.deliver(register, { "index.txt": index, ...Object.fromEntries(images) }));
+    },
+    async stopRepeatingFiles() {
+      const { settings = assert.fail() } = await office.admin.get(register);
+      await office.admin.propose(register, { ...settings, repeatsFiles: false });
     },
     async decideAll(state: "accepted" | "rejected") {
       for (const { id } of await registrar.listAlarms(register, { state: "open" }))
