@@ -49,7 +49,10 @@ test("the command sends each dated set once, and exits with 1 while something is
     (await say("feed status instruments")).stdout,
     /Refused 2, .*It is imported as soon as its file arrives/,
   );
-  assert.equal((await send("loose", { "images/2.tif": tiffOf("2") })).result, "loose: 1 added.\nexit 0");
+  assert.equal(
+    (await send("loose", { "images/2.tif": tiffOf("2") })).result,
+    "20251202cfn.txt: 1 added, 1 unchanged.\nexit 0",
+  );
 
   const archives = { "20251203.zip": zipOf([{ number: "3" }]), "20251204.zip": zipOf([{ number: "4" }]) };
   assert.equal((await send("packed", archives)).result, "20251203.zip: 1 added.\n20251204.zip: 1 added.\nexit 0");
