@@ -149,7 +149,9 @@ export async function sendExport(
     );
   }
 
-  const sources = withFileErrors(folder, "read", () => findExportsToSend(folder, mapping, Date.now()));
+  const sources = withFileErrors(folder, "read", () =>
+    findExportsToSend(folder, mapping, Date.now(), settings.repeatsFiles),
+  );
   const nights = new Map<string, FeedNight>();
   let openRefusals = 0;
   let unread: readonly Unread[] = [];

@@ -96,6 +96,7 @@ const stories: Record<string, [Partial<Setup>, ...((world: World) => Promise<unk
   "a deleted video raises an alarm, which can be accepted": [{ kind: "videos" }, deleteFile, accept, clearFlags],
   "so does a deleted birth certificate": [{ kind: "births", isSent: true }, deleteFile, accept, correctNewest],
   "so do most deleted images, as one alarm": [{}, (world) => tamperWithMany(world, "delete the file"), accept],
+  "an earlier archive does not hide a deleted image": [{ scope: "changes", layout: "dated zip" }, deleteFile],
   "a flag excuses one change": [{ kind: "births" }, correctNewest, correctNewest],
   "and another once it has been cleared": [
     { scope: "changes", layout: "dated" },

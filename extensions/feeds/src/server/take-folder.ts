@@ -68,7 +68,7 @@ export async function takeFolder(
   { root, isComplete, repeated }: FolderLook,
 ): Promise<FolderState> {
   const { store, definition, now } = nightDeps;
-  const { folder, mapping } = definition;
+  const { folder, mapping, repeatsFiles } = definition;
   if (folder === undefined) return {};
   const nowMs = now() * 1000;
   const found = root === undefined ? undefined : findExports(root, folder, mapping, nowMs);
@@ -84,7 +84,7 @@ export async function takeFolder(
   const open = ({ folder: path }: FoundExport, set?: TableSet, seesLater = false): ExportSource =>
     openExportFolder(path, {
       isTable,
-      ...(set && { chooseArchives: chooseArchivesOf(mapping, set, nowMs, { seesLater }) }),
+      ...(set && { chooseArchives: chooseArchivesOf(mapping, set, nowMs, { seesLater, repeatsFiles }) }),
     });
 
   async function take(item: FoundExport): Promise<Waiting | undefined> {

@@ -65,6 +65,8 @@ export const leftOutFiles: Readonly<Record<string, string>> = {
   "packages/registers/src/views/find-neighbours.test.ts": opensSqlite,
   "extensions/feeds/src/server/tampering.test.ts": opensSqlite,
   "extensions/feeds/src/server/refusals.test.ts": opensSqlite,
+  "extensions/feeds/src/server/files-and-flags.test.ts": opensSqlite,
+  "extensions/feeds/src/server/promises.test.ts": "It moves the clock of its own process.",
   "extensions/feeds/src/server/imported-records.test.ts":
     "It deletes a cache that only the notary which took the night has.",
   "packages/server/src/features/staff/ended-passkey-doors.test.ts": opensSqlite,

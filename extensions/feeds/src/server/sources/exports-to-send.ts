@@ -12,7 +12,12 @@ export type { ExportSource, SourceFile, Unread } from "./export-source.ts";
  * so each of those has a source of its own, oldest first.
  * @param folder a path without links
  */
-export function findExportsToSend(folder: string, mapping: FeedMapping, nowMs: number): ExportSource[] {
+export function findExportsToSend(
+  folder: string,
+  mapping: FeedMapping,
+  nowMs: number,
+  repeatsFiles = false,
+): ExportSource[] {
   const isTable = createMappedMatcher(mapping);
   const { sets = [], unread } = inspectFolder(folder, mapping, nowMs);
   const unused = unread.filter(({ code }) => code === "archive_unused");
@@ -34,7 +39,7 @@ export function findExportsToSend(folder: string, mapping: FeedMapping, nowMs: n
   return sets
     .filter((set) => !abandoned.includes(set))
     .map((set) => {
-      const chooseArchives = chooseArchivesOf(mapping, set, nowMs, { seesLater: set === sets.at(-1) });
+      const chooseArchives = chooseArchivesOf(mapping, set, nowMs, { seesLater: set === sets.at(-1), repeatsFiles });
       const source = openExportFolder(folder, { isTable, chooseArchives });
       const isOwn = (path: string): boolean => !isTable(path) || set.files.some((file) => file.path === path);
       return addUnused({ ...source, listFiles: () => Iterator.from(source.listFiles()).filter(isOwn) });

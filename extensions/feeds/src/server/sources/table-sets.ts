@@ -156,12 +156,17 @@ export function chooseArchivesOf(
   mapping: FeedMapping,
   { day, files }: Pick<TableSet, "day" | "files">,
   nowMs: number,
-  { seesLater = false }: { readonly seesLater?: boolean } = {},
+  {
+    seesLater = false,
+    repeatsFiles = false,
+  }: { readonly seesLater?: boolean; readonly repeatsFiles?: boolean | undefined } = {},
 ): (archives: readonly string[]) => string[] {
   return (archives) => {
     const dayOf = (archive: string): string => findNamedDay(archive, dayFormatOf(mapping).order, nowMs) ?? day ?? "";
     const ageOf = (archive: string): number => (Date.parse(day ?? "") - Date.parse(dayOf(archive))) / 86_400_000 || 0;
-    const near = archives.filter((archive) => ageOf(archive) <= archiveDays && (seesLater || ageOf(archive) >= 0));
+    // If each export has its rows' files, an earlier archive would hide that one was deleted.
+    const maxAge = repeatsFiles ? 0 : archiveDays;
+    const near = archives.filter((archive) => ageOf(archive) <= maxAge && (seesLater || ageOf(archive) >= 0));
     const own = files.flatMap(({ archive }) => archive ?? []);
     return [...new Set([...own, ...near.sort((a, b) => ageOf(a) - ageOf(b))])];
   };
