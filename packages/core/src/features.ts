@@ -63,7 +63,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
   feeds: {
     status: "preview",
     name: "Feeds",
-    reason: "Some changed or deleted records in a nightly export do not raise an alarm yet.",
+    reason: "Nightly exports have never been tested with a live system of an agency.",
     help: ["feed"],
     guides: ["set-up/feeds.md"],
   },

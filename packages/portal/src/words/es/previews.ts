@@ -4,7 +4,7 @@ import type { words as en } from "../en/previews.ts";
 export const words: typeof en = {
   label: "Versión preliminar:",
   reasons: {
-    feeds: "Algunos expedientes cambiados o eliminados en una exportación nocturna todavía no activan una alarma.",
+    feeds: "Las exportaciones nocturnas nunca se han probado con un sistema real de una agencia.",
     guard: "Una eliminación o falsificación solo activa una alarma si infringe una regla que usted haya fijado.",
     wallets: "Las credenciales nunca se han probado con una billetera digital en un teléfono.",
     besu: "Besu, GoQuorum y Reth nunca se han probado con nodos en funcionamiento.",
