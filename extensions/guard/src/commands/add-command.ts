@@ -12,10 +12,9 @@ import {
   sanitize,
   setAction,
 } from "@attestry/cli/internal/commands";
-import { AttestryError } from "@attestry/core";
 import { describeReason } from "@attestry/core/row";
 import type { Command } from "commander";
-import { ruleForms } from "../scanner/guard-settings.ts";
+import { ruleForms, usageError } from "../scanner/guard-settings.ts";
 import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
 import { sourceForms } from "../scanner/sources/open-snapshot.ts";
 import { formatOption, warnOfVault } from "./format-scan.ts";
@@ -94,7 +93,7 @@ export function configureAdd(parent: Command): void {
 
 async function runAdd({ output }: CommandContext, options: Options, name: string): Promise<ExitCode> {
   const { vault, replace, restart } = options;
-  if (replace && restart) throw new AttestryError("USAGE", "--replace and --restart exclude each other.");
+  if (replace && restart) throw usageError("--replace and --restart exclude each other.");
   if (vault !== undefined) await checkRecordClass(options, vault);
   const { tables, dropped, links, token } = await addGuard(
     {
@@ -162,8 +161,5 @@ function formatTableLines({
 async function checkRecordClass(options: Options, recordClass: string): Promise<void> {
   const names = (await createVaultGetter(options, "creator")().recordClasses()).map(({ name }) => name);
   if (!names.includes(recordClass))
-    throw new AttestryError(
-      "USAGE",
-      `--vault takes a record class of the stored files. The classes are: ${names.join(", ")}.`,
-    );
+    throw usageError(`--vault takes a record class of the stored files. The classes are: ${names.join(", ")}.`);
 }

@@ -42,10 +42,6 @@ export function formatAlarm(alarm: Alarm): string {
   return alarm.key === null ? `✗ ${formatFinding(alarm, alarm.reasons)}` : formatChange(alarm);
 }
 
-function formatNotice(notice: ScanFinding): string {
-  return `! ${formatFinding(notice, [notice.reason])}`;
-}
-
 export function formatOption([option, value]: CommandOption): string {
   return value === undefined ? option : `${option} ${quotePath(value)}`;
 }
@@ -112,7 +108,7 @@ export function printScanResult(result: ScanResult, output: Output): void {
   output.printJson(result);
   output.line(formatScanSummary(result));
   const sections = [
-    notices.map(formatNotice),
+    notices.map((notice) => `! ${formatFinding(notice, [notice.reason])}`),
     alarms.filter(({ key }) => key === null).map(formatAlarm),
     groups.filter(({ reasons }) => reasons.length > 0).flatMap(formatGroup),
     groups.filter(({ reasons }) => reasons.length === 0).flatMap(formatGroup),

@@ -33,9 +33,11 @@ function findGuardsByName(guards: readonly GuardState[], name: string): GuardSta
   );
 }
 
+const reasonFlag = { "--reason <text>": required("staff can read it; the public log has only a hash") };
+
 const acknowledgeFlags = {
   "--all": "every open alarm of the guard, up to 1,000",
-  "--reason <text>": required("staff can read it; the public log has only a hash"),
+  ...reasonFlag,
 };
 
 export function configureStatus(parent: Command): void {
@@ -107,7 +109,7 @@ export function configureStatus(parent: Command): void {
 
 const retireFlags = {
   "--signer <name>": "who signs its scans, if several guards have that name",
-  "--reason <text>": required("staff can read it; the public log has only a hash"),
+  ...reasonFlag,
 };
 
 function configureRetire(parent: Command): void {

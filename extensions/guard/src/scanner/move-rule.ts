@@ -4,7 +4,7 @@ import { hasNameOrAlias, type KnownTable, readCatalogue } from "./catalogue/know
 import { findKnownTable } from "./catalogue/table-names.ts";
 import { encodeRule, type GuardRule, type GuardSettings, parseRule, usageError } from "./guard-settings.ts";
 import { type GuardState, withGuardLock } from "./state/guard-state.ts";
-import { readLastScan, readLastScanNumber } from "./state/stored-scans.ts";
+import { readLastScanNumber } from "./state/stored-scans.ts";
 
 export interface RuleMove {
   readonly table: string;
@@ -22,7 +22,7 @@ export interface RuleMove {
 export function moveRule(state: GuardState, { table, column, targets, by }: RuleMove): Promise<void> {
   return withGuardLock(state.folder, async () => {
     const settings = state.settings();
-    const knownTable = findKnownTable(readCatalogue(state, readLastScan(state)), table);
+    const knownTable = findKnownTable(readCatalogue(state), table);
     const tableSettings = settings.tables.find(({ name }) => name === knownTable?.name);
     if (knownTable === undefined || tableSettings === undefined)
       throw usageError(`The guard has scanned no table ${table} with rules.`);

@@ -20,7 +20,7 @@ import {
   toNumberedKey,
 } from "./state/cells.ts";
 import type { GuardState } from "./state/guard-state.ts";
-import { readLastScan, readLastScanNumber, readScan, type StoredScan } from "./state/stored-scans.ts";
+import { readLastScanNumber, readScan, type StoredScan } from "./state/stored-scans.ts";
 import { type RowVersion, readRow } from "./state/table-writer.ts";
 import { openUncheckedCells } from "./state/unchecked-cells.ts";
 import { type ErasureRequest, type ErasureResult, eraseEarlierVersions, readStoredValues } from "./vaulted-values.ts";
@@ -48,7 +48,7 @@ export async function proveRow(
   request: RowProofRequest,
 ): Promise<{ row: ShownRow; text: string }> {
   const { state } = guard;
-  const knownTable = findKnownTable(readCatalogue(state, readLastScan(state)), request.table);
+  const knownTable = findKnownTable(readCatalogue(state), request.table);
   const scan = await readLoggedScan(state, notary, request.scan ?? knownTable?.carried?.scan);
   const tableIndex = findTableIndex(scan, request.table, knownTable);
   const table = scan.tables[tableIndex];
@@ -129,7 +129,7 @@ export function eraseRow(
   vault: () => VaultClient,
   request: Omit<ErasureRequest, "table"> & { readonly table: string },
 ): Promise<ErasureResult> {
-  const knownTable = findKnownTable(readCatalogue(state, readLastScan(state)), request.table);
+  const knownTable = findKnownTable(readCatalogue(state), request.table);
   for (let number = Math.min(request.scan ?? Infinity, readLastScanNumber(state)); number > 0; number--) {
     const scan = readScan(state, number);
     const table = scan.tables[findTableIndex(scan, request.table, knownTable)];

@@ -6,7 +6,7 @@ import { randomBytes } from "node:crypto";
 import { hashDocument, type TableDescription } from "@attestry/core/row";
 import type { Definition, Relation, SourceColumn, SourceTable } from "../sources/snapshot.ts";
 import { type GuardState, stateMismatchError } from "../state/guard-state.ts";
-import type { StoredScan } from "../state/stored-scans.ts";
+import { readLastScan } from "../state/stored-scans.ts";
 import type { UncheckedSummary } from "../state/unchecked-cells.ts";
 
 export type TablePath = Pick<Relation, "schema" | "name">;
@@ -60,7 +60,7 @@ export interface KnownCatalogue {
 }
 
 /** @throws VERIFY_AUDIT */
-export function readCatalogue(state: GuardState, lastScan: StoredScan | undefined): KnownCatalogue {
+export function readCatalogue(state: GuardState, lastScan = readLastScan(state)): KnownCatalogue {
   if (lastScan?.catalogue === undefined)
     return { tables: lastScan?.tables.map(({ name, columns }) => ({ name, columns })) ?? [] };
   const text = state.read<string>("catalogue");

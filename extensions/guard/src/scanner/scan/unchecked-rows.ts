@@ -5,7 +5,6 @@ import { type KnownCatalogue, type KnownTable, readCatalogue } from "../catalogu
 import { currentNameOf, findKnownTable } from "../catalogue/table-names.ts";
 import { usageError } from "../guard-settings.ts";
 import type { GuardState } from "../state/guard-state.ts";
-import { readLastScan } from "../state/stored-scans.ts";
 
 export interface Acceptance {
   readonly tables: readonly string[] | "all";
@@ -23,7 +22,7 @@ export interface WaitingRows {
 
 /** @throws VERIFY_AUDIT */
 export function listWaitingRows(state: GuardState): WaitingRows[] {
-  return readCatalogue(state, readLastScan(state)).tables.flatMap((table) =>
+  return readCatalogue(state).tables.flatMap((table) =>
     table.unchecked ? { table: currentNameOf(table), rows: table.unchecked.rows, scans: table.unchecked.scans } : [],
   );
 }

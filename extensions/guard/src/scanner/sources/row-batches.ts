@@ -1,26 +1,17 @@
 /** What drivers do with rows that they have read themselves. */
 import { maxBatchChars, type Row, rowLengthOf, type Snapshot, type SourceTable, type ValueCount } from "./snapshot.ts";
 
-/** Returns a function that takes a row, and gives a batch once it is full. Without a row it gives the rest. */
-export function createBatcher(batchSize: number): (row?: Row) => Row[] | undefined {
+export async function* batchesOf(rows: Iterable<Row> | AsyncIterable<Row>, batchSize: number): AsyncGenerator<Row[]> {
   let batch: Row[] = [];
-  let length: number = 0;
-  return (row) => {
-    length += row === undefined ? 0 : rowLengthOf(row);
-    if (row !== undefined && batch.push(row) < batchSize && length < maxBatchChars) return undefined;
-    const fullBatch = batch;
+  let length = 0;
+  for await (const row of rows) {
+    batch.push(row);
+    length += rowLengthOf(row);
+    if (batch.length < batchSize && length < maxBatchChars) continue;
+    yield batch;
     [batch, length] = [[], 0];
-    return fullBatch;
-  };
-}
-
-export function* batchesOf(rows: Iterable<Row>, batchSize: number): Generator<Row[]> {
-  const addToBatch = createBatcher(batchSize);
-  for (const row of rows) {
-    const batch = addToBatch(row);
-    if (batch !== undefined) yield batch;
   }
-  yield addToBatch() ?? [];
+  yield batch;
 }
 
 /** Counts the texts of the rows' first column. */

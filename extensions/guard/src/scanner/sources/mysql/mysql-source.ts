@@ -1,6 +1,6 @@
 /** MySQL 8 and MariaDB 10.5, or later ones, as a source. It needs SELECT; with SHOW VIEW it also reads views' texts. */
 import { usageError } from "../../guard-settings.ts";
-import { countMatches, createBatcher } from "../row-batches.ts";
+import { batchesOf, countMatches } from "../row-batches.ts";
 import {
   type ChooseRelations,
   createFaultyTable,
@@ -145,14 +145,7 @@ function createReaders(
   }
 
   return {
-    async *readRows(table, batchSize) {
-      const addToBatch = createBatcher(batchSize);
-      for await (const row of select(table)) {
-        const batch = addToBatch(row);
-        if (batch !== undefined) yield batch;
-      }
-      yield addToBatch() ?? [];
-    },
+    readRows: (table, batchSize) => batchesOf(select(table), batchSize),
     findRows(table, key) {
       const conditions = table.key.map((name, index) => mayEqualSql(columnOf(table, name), key[index] ?? ""));
       return Array.fromAsync(select(table, ["TRUE", ...conditions].join(" AND ")));
