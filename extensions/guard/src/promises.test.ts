@@ -1,6 +1,6 @@
 // The promises about the guard (docs/reference/promises.md), tried on random stories of an agency's days and nights.
 import assert from "node:assert/strict";
-import { renameSync, rmSync } from "node:fs";
+import { mkdirSync, renameSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, startSuite } from "../../../packages/cli/test-kit/program.ts";
@@ -99,14 +99,17 @@ const tamperings = [
       agency.images.delete(imageOf(deed));
       return undefined;
     },
-    hasImage,
+    // Deleting the last image is the outage `emptied`.
+    (agency, deed) => hasImage(agency, deed) && agency.images.size > 1,
   ),
 ];
 
 function setOutage(agency: Agency, outage: Agency["outage"]): void {
   const [mounted, away] = [join(agency.home, "images"), join(agency.home, "away")];
-  if (agency.outage === "unmounted") renameSync(away, mounted);
-  if (outage === "unmounted") renameSync(mounted, away);
+  if (agency.outage === "emptied") rmSync(mounted, { recursive: true });
+  if (agency.outage === "unmounted" || agency.outage === "emptied") renameSync(away, mounted);
+  if (outage === "unmounted" || outage === "emptied") renameSync(mounted, away);
+  if (outage === "emptied") mkdirSync(mounted);
   agency.outage = outage;
 }
 
@@ -126,11 +129,11 @@ const ordinaryEvents = [
 
   defineEvent(3, { kind: anyOne }, (agency: Agency, { kind }) => {
     const outage = pick(
-      ["unmounted", "dropped", ...(agency.source === "csv" ? (["stale"] as const) : [])] as const,
+      ["unmounted", "emptied", "dropped", ...(agency.source === "csv" ? (["stale"] as const) : [])] as const,
       kind,
     );
     setOutage(agency, outage);
-    return outage === "unmounted" ? "the images are unmounted" : `the payments are ${outage}`;
+    return `the ${outage === "dropped" || outage === "stale" ? "payments" : "images"} are ${outage}`;
   }),
 
   defineEvent(2, {}, async (agency: Agency) => {
@@ -236,6 +239,7 @@ const stories: Readonly<Record<string, (agency: Agency) => unknown>> = {
   },
   "a row is proved": (agency) => prove(agency, firstDeed(agency)),
   "the images are unmounted": (agency) => setOutage(agency, "unmounted"),
+  "the images are unmounted, and their mount point stays": (agency) => setOutage(agency, "emptied"),
   "one export is stale": (agency) => setOutage(agency, "stale"),
 };
 
@@ -245,3 +249,15 @@ for (const [story, act] of Object.entries(stories))
     await act(agency);
     await checkPromises(agency);
   });
+
+test("an image that is swapped while its mount point is empty raises an alarm afterward", async () => {
+  const agency = await openAgency(home, notaryArgs, { source: "sqlite", hasLateImages: true });
+  setOutage(agency, "emptied");
+  await scanAtNight(agency);
+  await acknowledgeAlarms(agency);
+
+  setOutage(agency, undefined);
+  writeImage(agency, imageOf(firstDeed(agency)), "forged");
+  agency.incident = { table: "deeds", keys: [idOf(firstDeed(agency))] };
+  await checkPromises(agency);
+});

@@ -32,8 +32,8 @@ export interface Agency extends Habits {
   /** The names of the files in the folder `images`. */
   readonly images: Set<string>;
   lastNumber: number;
-  /** What keeps the guard from reading the payments or the images. */
-  outage?: "stale" | "dropped" | "unmounted" | undefined;
+  /** What keeps the guard from reading the payments or the images. `emptied` leaves an empty mount point. */
+  outage?: "stale" | "dropped" | "unmounted" | "emptied" | undefined;
   /** What was tampered with since the last scan, and how to put it back. */
   incident?: Incident | undefined;
   /** The last incident whose alarm is open. */

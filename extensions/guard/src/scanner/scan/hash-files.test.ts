@@ -51,6 +51,12 @@ test("each column's file is looked up in its own folder, and a folder that is go
   ]);
 });
 
+test("an empty mount point makes no file missing", async () => {
+  const mountPoint = join(root, "mount-point");
+  mkdirSync(mountPoint);
+  assert.deepEqual(await withFileHashes(layoutOf({ at: 0, folder: mountPoint }), ["1.tif"]), ["1.tif", "unreadable"]);
+});
+
 test("a scan that is stopped does not report its file as unreadable", async () => {
   await assert.rejects(withFileHashes(layoutOf({ at: 0, folder }), ["..dots"], AbortSignal.abort()), {
     name: "AbortError",

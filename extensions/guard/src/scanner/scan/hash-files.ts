@@ -1,7 +1,7 @@
 /** Hashes the files that rows name. A name comes from the source, so it may lead nowhere but into the given folder. */
 import { createHash } from "node:crypto";
 import { constants } from "node:fs";
-import { open, realpath } from "node:fs/promises";
+import { open, opendir, realpath } from "node:fs/promises";
 import { isAbsolute, relative, resolve, sep } from "node:path";
 import { fallbackIf, hasCode, isMissing } from "@attestry/core/internal/fallback";
 import type { TableLayout } from "../catalogue/table-layout.ts";
@@ -23,6 +23,12 @@ function isFileError(error: unknown): boolean {
   return (error instanceof Error && "syscall" in error) || hasCode("ERR_INVALID_ARG_VALUE")(error);
 }
 
+/** An empty folder is usually a mount point with nothing mounted. */
+async function isEmpty(folder: string): Promise<boolean> {
+  for await (const _ of await opendir(folder)) return false;
+  return true;
+}
+
 async function hashFile(configuredFolder: string, name: string, signal: AbortSignal | undefined): Promise<string> {
   const folder = await realpath(configuredFolder);
   const isInside = (path: string): boolean =>
@@ -34,7 +40,7 @@ async function hashFile(configuredFolder: string, name: string, signal: AbortSig
   // Checked before the name is looked up too, since on Windows looking it up may call another machine.
   if (!isInside(requestedPath)) return contentPlaceholders.unreadable;
   const path = await realpath(requestedPath).catch(fallbackIf(isMissing, undefined));
-  if (path === undefined) return contentPlaceholders.missing;
+  if (path === undefined) return contentPlaceholders[(await isEmpty(folder)) ? "unreadable" : "missing"];
   if (!isInside(path)) return contentPlaceholders.unreadable;
   await using file = await open(path, constants.O_RDONLY | constants.O_NONBLOCK);
   if (!(await file.stat()).isFile()) return contentPlaceholders.unreadable;
