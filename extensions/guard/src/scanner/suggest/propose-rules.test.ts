@@ -8,18 +8,20 @@ function changes(count: number, columns: string[], scan = 2, kind: Change["kind"
   return Array(count).fill({ scan, table: "deeds", key: "1", kind, columns, reasons: [], transaction: null });
 }
 
-type Options = Partial<Parameters<typeof proposeRules>[1] & { rows: number; name: string; noise: string }>;
+type Options = Partial<
+  Parameters<typeof proposeRules>[1] & { rows: number; name: string; noise: string; keyless: true }
+>;
 
 /** The proposals for a table of 40 rows, each with those that it needs. */
 function proposed(
   history: Change[],
-  { rows = 40, name = "deeds", ruleKinds = [], hasFiles = false, noise = "updated_at" }: Options = {},
+  { rows = 40, name = "deeds", ruleKinds = [], hasFiles = false, noise = "updated_at", keyless }: Options = {},
 ) {
   const seen = new Map<string, TableActivity>();
   for (const change of history) countChange(seen, change);
   const table = { name, key: ["id"], columns: columnsOf("id", "owner", "score", noise), rows, root: "" };
-  return proposeRules(table, { ruleKinds, hasFiles }, seen.get("deeds")).map(({ name, needs }) =>
-    [name, ...needs].join(" with "),
+  return proposeRules({ ...table, ...(keyless && { keyless }) }, { ruleKinds, hasFiles }, seen.get("deeds")).map(
+    ({ name, needs }) => [name, ...needs].join(" with "),
   );
 }
 
@@ -64,6 +66,7 @@ for (const [what, history, options, expected] of [
     ["deeds:fixed:score", "deeds:fixed:updated_at", "deeds:no-delete"],
   ],
   ["is empty", [], { rows: 0 }, ["deeds:no-delete"]],
+  ["is empty, and has no key to allow updates", [], { rows: 0, keyless: true }, ["deeds:append-only"]],
   ["has files", changes(1, all), { hasFiles: true }, ["deeds:no-delete", "deeds:fixed-files"]],
   ["has both rules", changes(1, all), { hasFiles: true, ruleKinds: ["no-delete", "fixed-files"] }, []],
   ["is append-only already", batches(20, 20), { ruleKinds: ["append-only"] }, ["deeds.score"]],

@@ -75,7 +75,7 @@ export function proposeRules(
   { ruleKinds, hasFiles }: { readonly ruleKinds: readonly GuardRule["kind"][]; readonly hasFiles: boolean },
   activity: TableActivity = createEmptyActivity(),
 ): Proposal[] {
-  const { name: table, rows, key } = description;
+  const { name: table, rows, key, keyless } = description;
   const { added, changed, removed } = activity;
   const hasLittleEvidence = !isLargeGroup({ rows: added + changed });
   const commonFields = { table, rows, added, changed, touched: 0, needs: [], hasLittleEvidence };
@@ -98,7 +98,7 @@ export function proposeRules(
   if (ruleKinds.includes("append-only")) return proposals;
 
   const hasOnlyGrown = removed === 0 && activity.columns.keys().every((name) => noiseColumns.includes(name));
-  if (rows > 0 && hasOnlyGrown) {
+  if ((rows > 0 || keyless) && hasOnlyGrown) {
     proposals.push({ ...proposeRule("append-only"), needs: proposals.map(({ name }) => name) });
     if (changed === 0) return proposals;
   } else if (rows > 0 && changed > 0)
