@@ -124,7 +124,7 @@ test("a restart keeps the old state as evidence, and begins empty", async (t) =>
 
 test("a restart sets a damaged state aside, but not one of a newer version", async (t) => {
   const { add, data, state } = await createSampleGuard(t);
-  state.db.exec("PRAGMA user_version = 2");
+  state.db.exec("PRAGMA user_version = 3");
   state.close();
   await assert.rejects(add({ existing: "restart" }), { code: "FATAL_VERSION" });
   assert.equal(foldersIn(data).length, 1);

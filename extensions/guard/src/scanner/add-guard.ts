@@ -13,8 +13,7 @@ import { type GuardPlan, type PlannedTable, type PlanRequest, planGuard } from "
 import { findNewestLoggedHash, type GuardIssuer } from "./register-scans.ts";
 import type { Guard } from "./scan-guard.ts";
 import { type Drivers, isPostgres, parseSource } from "./sources/open-snapshot.ts";
-import { guardFolderOf, hasGuardState, openGuardState, withGuardLock } from "./state/guard-state.ts";
-import { readLastScan } from "./state/stored-scans.ts";
+import { guardFolderOf, hasGuardState, openGuardState, storeSettings, withGuardLock } from "./state/guard-state.ts";
 import { checkReplicationServer, dropSlot } from "./stream/replication-slot.ts";
 
 export interface AddOptions extends PlanRequest, Pick<GuardSettings, "name" | "keep" | "vault" | "rate"> {
@@ -91,7 +90,7 @@ export async function addGuard(
         options.vouch && oldSettings?.vouchToken === undefined ? randomBytes(32).toString("hex") : undefined;
       const vouchToken = options.vouch ? (oldSettings?.vouchToken ?? hash("sha256", token ?? "")) : undefined;
       if (oldSettings?.publication !== undefined && publication === undefined) await dropSlot(oldSettings, drivers);
-      state.write("settings", {
+      storeSettings(state, {
         ...newSettings,
         ...(oldSettings && { secret: oldSettings.secret, follows: oldSettings.follows }),
         vouchToken,
@@ -111,7 +110,7 @@ async function planInFolder(
 ): Promise<GuardPlan> {
   await using resources = new AsyncDisposableStack();
   const state = isReplacing ? resources.adopt(openGuardState(folder), (openedState) => openedState.close()) : undefined;
-  const previous = state && { ...state.settings(), catalogue: readCatalogue(state, readLastScan(state)) };
+  const previous = state && { ...state.settings(), catalogue: readCatalogue(state) };
   makeFolder(dirname(folder), 0o700);
   const scratchFolder = mkdtempSync(join(dirname(folder), ".scratch-"));
   resources.defer(() => rmSync(scratchFolder, { recursive: true, force: true }));

@@ -10,6 +10,7 @@ export type CommandOption = readonly [option: string, value?: string | undefined
 
 /** The rule for each column that has, or had, the name in it. */
 export function withCurrentColumnNames(rule: GuardRule, columns: readonly KnownColumn[]): GuardRule[] {
+  if (rule.kind === "fixed-files" && !columns.some(({ contentOf }) => contentOf)) return [];
   if (!("column" in rule)) return [rule];
   return columns.filter((column) => hasNameOrAlias(column, rule.column)).map(({ name }) => ({ ...rule, column: name }));
 }

@@ -19,7 +19,7 @@ test("a state without settings, or that is no database, differs from the log", (
 
 test("the state of a newer version is refused", (t) => {
   const { db, folder } = createState(t);
-  db.exec("PRAGMA user_version = 2");
+  db.exec("PRAGMA user_version = 3");
   assert.throws(() => openGuardState(folder), { code: "FATAL_VERSION" });
 });
 

@@ -74,7 +74,7 @@ export function openGuardState(folder: string): GuardState {
       PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY`);
     const version = readSqliteVersion(db);
     if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
-    else if (version !== 1) throw new AttestryError("FATAL_VERSION");
+    else if (version !== 1 && version !== 2) throw new AttestryError("FATAL_VERSION");
     db.exec(uncheckedSchema);
   } catch (error) {
     db.close();
@@ -97,6 +97,13 @@ export function openGuardState(folder: string): GuardState {
     write: (name, value) => void db.prepare("REPLACE INTO meta VALUES (?, ?)").run(name, JSON.stringify(value ?? null)),
     close: () => db.close(),
   };
+}
+
+/** Version 2 has rules that 0.6.0 lacks. With them, 0.6.0 would sign a scan that no version can read. */
+export function storeSettings(state: GuardState, settings: GuardSettings): void {
+  const kinds = settings.tables.flatMap(({ rules }) => rules.map(({ kind }) => kind));
+  state.db.exec(`PRAGMA user_version = ${kinds.includes("no-delete") || kinds.includes("fixed-files") ? 2 : 1}`);
+  state.write("settings", settings);
 }
 
 const isBusy = (error: unknown): boolean => sqliteFaultOf(error) === "busy";

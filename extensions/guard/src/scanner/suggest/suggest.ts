@@ -3,10 +3,10 @@ import { hashDocument, type ScanFinding } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "../catalogue/known-catalogue.ts";
 import { createNameResolver, findKnownTable } from "../catalogue/table-names.ts";
-import { type GuardRule, type GuardSettings, isIgnored, usageError } from "../guard-settings.ts";
+import { type GuardRule, isIgnored, usageError } from "../guard-settings.ts";
 import { qualifiedNameOf } from "../sources/snapshot.ts";
 import { readChanges } from "../state/change-list.ts";
-import { type GuardState, withGuardLock } from "../state/guard-state.ts";
+import { type GuardState, storeSettings, withGuardLock } from "../state/guard-state.ts";
 import { readLastScan, readLastScanNumber, readScan } from "../state/stored-scans.ts";
 import { countChange, type Proposal, proposeRules, type TableActivity } from "./propose-rules.ts";
 
@@ -111,7 +111,7 @@ export function acceptProposals(
   return withGuardLock(state.folder, async () => {
     const settings = state.settings();
     const selectedProposals = selectProposals(suggest(state, from).proposals, names);
-    const catalogue = readCatalogue(state, readLastScan(state));
+    const catalogue = readCatalogue(state);
     const resolvedProposals = selectedProposals.map((proposal) => ({
       ...proposal,
       table: findKnownTable(catalogue, proposal.table)?.name ?? proposal.table,
@@ -133,7 +133,7 @@ export function acceptProposals(
       },
     );
     const accepted = { after: readLastScanNumber(state), findings };
-    state.write("settings", { ...settings, tables: [...tables.values()], ignore, accepted } satisfies GuardSettings);
+    storeSettings(state, { ...settings, tables: [...tables.values()], ignore, accepted });
     return selectedProposals;
   });
 }
