@@ -13,11 +13,27 @@ const folder = join(import.meta.dirname, "src/style");
 const sheetPatterns = ["src/style/[!_]*.scss", "../../extensions/*/src/style/[!_]*.scss"];
 const designSystem = join(import.meta.dirname, "../../node_modules/@uswds/uswds/packages");
 const separator = "/* next sheet */";
+/** Variants that the design system always includes, and that no page uses. */
+const unusedVariant = /\.usa-(button--(accent-|inverse)|alert--(emergency|validation))/;
 
 export function styleSheets(): Plugin {
   let sheets: ReadonlyMap<string, string | undefined> | undefined;
   return {
     name: "style-sheets",
+    config: () => ({
+      css: {
+        postcss: {
+          plugins: [
+            {
+              postcssPlugin: "unused-variants",
+              Rule(rule) {
+                if (rule.selectors.every((selector) => unusedVariant.test(selector))) rule.remove();
+              },
+            },
+          ],
+        },
+      },
+    }),
     load: {
       filter: { id: /\.scss$/ },
       handler(id) {
