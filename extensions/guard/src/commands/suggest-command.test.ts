@@ -86,6 +86,24 @@ test("an existing guard is offered a rule against deletion and its files, and it
   ]);
 });
 
+test("with all proposals accepted, a file may arrive one scan after its row", async () => {
+  const guard = guardOf("late", home, notaryArgs);
+  const source = deeds("late", 2);
+  mkdirSync(join(home, "late-scans"));
+  for (const id of [1, 2]) writeFileSync(join(home, "late-scans", `${id}.tif`), `deed ${id}`);
+  sql("late.db", "ALTER TABLE deeds ADD doc; UPDATE deeds SET doc = id || '.tif'");
+  await guard.begin(...source, "--file", "deeds:doc=late-scans");
+  sql("late.db", "UPDATE deeds SET status = 'returned'");
+  await guard.scan();
+  assert.equal((await guard.call("suggest", "--accept", "all")).code, 0);
+
+  sql("late.db", "INSERT INTO deeds (id, doc) VALUES (3, '3.tif')");
+  await guard.scan();
+  writeFileSync(join(home, "late-scans", "3.tif"), "deed 3");
+  writeFileSync(join(home, "late-scans", "1.tif"), "forged");
+  assert.deepEqual((await guard.scan()).said, ["fixed deeds 1 doc (content)"]);
+});
+
 test("the command that guard list prints still works after the column of fixed-files is dropped", async () => {
   const guard = guardOf("dropped", home, notaryArgs);
   const source = deeds("dropped", 2);

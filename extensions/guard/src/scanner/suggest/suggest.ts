@@ -77,16 +77,12 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
     const hasRule = (column: KnownColumn): boolean =>
       rules.some((rule) => "column" in rule && hasNameOrAlias(column, rule.column));
     const columns = knownTables.get(table.name)?.columns ?? [];
+    // A column that names files gets `fixed-files`, since `fixed` would forbid a file that arrives after its row.
+    const fileColumns = columns.flatMap(({ name, contentOf }) => (contentOf ? [name, contentOf] : []));
+    const otherColumns = columns.filter((column) => !fileColumns.includes(column.name) && !hasRule(column));
     return proposeRules(
-      {
-        ...table,
-        name: nameOf(table.name),
-        columns: columns.filter((column) => !column.contentOf && !hasRule(column)),
-      },
-      {
-        ruleKinds: rules.map(({ kind }) => kind),
-        hasFiles: !table.keyless && columns.some(({ contentOf }) => contentOf),
-      },
+      { ...table, name: nameOf(table.name), columns: otherColumns },
+      { ruleKinds: rules.map(({ kind }) => kind), hasFiles: !table.keyless && fileColumns.length > 0 },
       activityByTable.get(table.name),
     );
   });
