@@ -58,6 +58,7 @@ const config: KnipConfig = {
         "bin/choose-node.mjs", // also imported by installed/start.js
         "installed/start.js",
         "test-kit/command-host.ts",
+        "test-kit/deployments/az.ts",
         "test-kit/deployments/loopback-only.cjs",
       ],
       ignoreUnresolved: ["./main.js", "./launch.mjs", "./choose-node.mjs"], // they are beside installed/start.js once it is packed

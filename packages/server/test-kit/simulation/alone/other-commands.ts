@@ -43,6 +43,9 @@ export const commandsByReason: Readonly<Record<string, readonly string[]>> = {
   "They change a ledger. The notary takes no rules from one, and decides each of its steps again.": [
     ...below("ledger", "account approve approve-rules chaincode cordapp deploy propose resign rotate-log-key"),
     ...below("ledger", "connect status trial trust"),
-    ...below("network", "accept approve assemble down files invite join new prepare remove renew replace status up upgrade"),
+    ...below(
+      "network",
+      "accept approve assemble down files invite join new prepare remove renew replace status up upgrade",
+    ),
   ],
 };
