@@ -1,10 +1,12 @@
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { cpSync, existsSync, mkdtempSync, renameSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { test } from "node:test";
 import { waitFor } from "@attestry/core/internal/every";
 import { findRunningProcess, startProcess, stopProcess } from "./node-process.ts";
+import { identifyProcess } from "./process-identity.ts";
 
 test("a process is found from its folder, even after a move, but not from a copy of the folder", async (t) => {
   const home = mkdtempSync(join(tmpdir(), "attestry-process-"));
@@ -34,4 +36,25 @@ test("a process can be stopped before it listens", async (t) => {
   await waitFor(async () => existsSync(join(folder, "starting.json")), 60_000);
   assert.equal(await stopProcess(folder), true);
   await starting;
+});
+
+const skip = process.platform === "win32" && "Windows starts the program at once";
+
+test("a starter that is killed before it has recorded its process leaves no process", { skip }, async (t) => {
+  const folder = mkdtempSync(join(tmpdir(), "attestry-process-"));
+  t.after(() => rmSync(folder, { recursive: true, force: true }));
+  const starter = `
+    import { subscribe } from "node:diagnostics_channel";
+    import { writeSync } from "node:fs";
+    import { startProcess } from ${JSON.stringify(import.meta.resolve("./node-process.ts"))};
+    subscribe("child_process", ({ process: child }) => queueMicrotask(() => {
+      writeSync(1, String(child.pid));
+      process.kill(process.pid, "SIGKILL");
+    }));
+    await startProcess({ folder: ${JSON.stringify(folder)}, program: "sleep", arguments: ["60"], readySignal: /at/ });`;
+  const { stdout, signal } = spawnSync(process.execPath, ["--input-type=module", "-e", starter], { encoding: "utf8" });
+
+  assert.equal(signal, "SIGKILL");
+  assert.match(stdout, /^\d+$/);
+  assert.ok(await waitFor(async () => (await identifyProcess(Number(stdout))) === undefined, 30_000));
 });

@@ -67,6 +67,9 @@ export interface StartProcessOptions {
   readonly timeoutMs?: number;
 }
 
+/** Runs the program only after a line of input, so a start that is killed leaves no unrecorded process. */
+const launcher = process.platform === "win32" ? [] : ["/bin/sh", "-c", 'read -r _ && exec "$@" </dev/null', "sh"];
+
 /**
  * Resolves when the program says where it listens.
  * @throws UNAVAILABLE_LEDGER with its last output if it exits or stays silent
@@ -76,9 +79,10 @@ export async function startProcess(options: StartProcessOptions): Promise<Proces
   await mkdir(folder, { recursive: true });
   await stopUnfinished(folder);
   const logDescriptor = openSync(logFileOf(folder), "w", 0o600);
-  const child = spawn(program, options.arguments, {
+  const [command = program, ...args] = [...launcher, program, ...options.arguments];
+  const child = spawn(command, args, {
     env: { ...process.env, ...environment },
-    stdio: ["ignore", logDescriptor, logDescriptor],
+    stdio: ["pipe", logDescriptor, logDescriptor],
     detached: true,
     windowsHide: true,
   });
@@ -88,6 +92,7 @@ export async function startProcess(options: StartProcessOptions): Promise<Proces
   child.unref();
   const identity = child.pid === undefined ? undefined : await identifyProcess(child.pid);
   if (identity !== undefined) await writeJson(startingFileOf(folder), identity);
+  child.stdin?.on("error", () => {}).end("\n"); // harmless: an exit is reported below
   let url: string | undefined;
   async function isListeningOrExited(): Promise<boolean> {
     const output = await Promise.race([readFile(logFileOf(folder), "utf8"), spawnFailure]);
