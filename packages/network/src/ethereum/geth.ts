@@ -21,6 +21,7 @@ import { type NetworkFolder, networkPathsOf, writeFileAtomic } from "../network-
 import {
   awaitAllStarts,
   findRunningProcess,
+  logFileOf,
   type ProcessRecord,
   readLastProcess,
   startProcess,
@@ -124,7 +125,8 @@ async function startNode(
   const keystore = `${keyPath}store`;
   const folderArguments = ["--datadir", folder, "--keystore", keystore];
   const passwordPath = join(keystore, "password");
-  if (!existsSync(join(folder, "geth", "chaindata"))) {
+  // Without a log, init may have been interrupted. geth would then start on the public chain.
+  if (!existsSync(join(folder, "geth", "chaindata")) || !existsSync(logFileOf(folder))) {
     await mkdir(folder, { recursive: true });
     await execFileAsync(geth, ["init", "--datadir", folder, paths.genesisFile]);
   }

@@ -68,6 +68,14 @@ async function withChangedGeth<T>(t: TestContext, line: string, action: () => Pr
   return action().finally(() => t.mock.reset());
 }
 
+test("a node whose first start ended in the middle of geth init starts on its own chain", options, async (t) => {
+  const path = await createTrial(t, ["county"]);
+  const interruptInit = `[ "$1" = init ] && mkdir -p "$3/geth/chaindata" && exit 130`;
+  await assert.rejects(withChangedGeth(t, interruptInit, () => startNetwork(path)));
+
+  await startAndAnchor(path);
+});
+
 /** Up to version 0.6.0, geth ran in its default mode, which keeps recent state only in memory. */
 const startAsEarlierVersion = (t: TestContext, path: string): Promise<string> =>
   withChangedGeth(t, `set -- "\${@/#archive/full}"`, () => startAndAnchor(path));
