@@ -26,20 +26,26 @@ async function createKeys() {
     if (!existsSync(keyFileOf(person))) await attestry("key", "new", "--no-passphrase", "--out", keyFileOf(person));
 }
 
-async function appointOfficers() {
-  const hasOfficers = async () => (await attestry("register", "rules", "land")).officials.officer.length > 0;
-  if (await hasOfficers()) return;
-  const positions = Object.entries({ officer: "officer", senior: "senior", court: "judge" });
-  await attestry("register", "appoint", "land", ...positions.map(([name, person]) => `${name}=${keyFileOf(person)}`));
+const readRules = () => attestry("register", "rules", "land");
 
-  // On a network, most members must approve the officers. The notary approves for the county, and this for the court.
+/** On a network, most members must approve new rules. The notary approves for the county, and this for the court. */
+async function approveWaitingRules() {
   const courtKey = join(trialFolder, "network/keys/court/account.key");
-  if (existsSync(courtKey)) {
+  if (existsSync(courtKey) && (await readRules()).proposals.length > 0) {
     const nodes = (await readJson("ledger/connection.json")).urls.flatMap((url) => ["--ledger", url]);
     const notary = process.env.ATTESTRY_SERVER;
     await attestry("ledger", "approve-rules", "land", ...nodes, "--notary", notary, "--key", courtKey);
   }
-  await waitFor("the officers' appointment", hasOfficers);
+  await waitFor("the register's new rules", async () => (await readRules()).proposals.length === 0);
+}
+
+async function appointOfficers() {
+  await approveWaitingRules(); // the rules name the notary's URL, so they change when its port does
+  if ((await readRules()).officials.officer.length > 0) return;
+
+  const positions = Object.entries({ officer: "officer", senior: "senior", court: "judge" });
+  await attestry("register", "appoint", "land", ...positions.map(([name, person]) => `${name}=${keyFileOf(person)}`));
+  await approveWaitingRules();
 }
 
 /** Makes a change, and returns the title once the ledger has its next version. */
