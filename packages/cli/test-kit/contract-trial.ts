@@ -53,7 +53,8 @@ export function createReader(t: TestContext, hasGeth: boolean): Reader {
   const ledgerNote = hasGeth
     ? "geth .* only for trials.*"
     : "This trial uses the built-in chain.*attestry install geth.*";
-  const notes = new RegExp(`^Installing .*\\s+added \\d+ packages.*\\n(Starting .* --stop\\n${ledgerNote}\\n)+$`);
+  // npm's own output, after the first line, depends on its version and on the user's settings.
+  const notes = new RegExp(`^Installing .*\\n(?:(?!Starting ).*\\n)*(Starting .* --stop\\n${ledgerNote}\\n)+$`);
   return {
     project,
     async followGuide(endHeading) {

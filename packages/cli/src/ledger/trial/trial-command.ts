@@ -4,13 +4,14 @@ import { mkdir } from "node:fs/promises";
 import { join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { writeAtomically } from "@attestry/files";
-import { checkEmpty, connectProgram, stopNetwork } from "@attestry/network";
+import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
+import { connectProgram, stopNetwork } from "@attestry/network";
 import { checkDisk, stopProcess } from "@attestry/network/internal/trial";
 import type { ExitCode } from "../../command.ts";
 import { mainFile } from "../../settings/program-paths.ts";
 import { type Output, quotePath, sanitize } from "../../terminal/output.ts";
 import { connectToBuiltInChain } from "../connect.ts";
-import { createProject, installProject } from "./trial-project.ts";
+import { checkProject, createProject, installProject } from "./trial-project.ts";
 import { startTrialNetwork, startTrialNotary, trialPathsOf } from "./trial-servers.ts";
 
 const builtInChainNote =
@@ -21,9 +22,10 @@ const builtInChainNote =
 export async function startTrial(output: Output, dir: string): Promise<ExitCode> {
   const project = resolve(dir);
   const paths = trialPathsOf(project);
-  if (!existsSync(paths.root)) await checkEmpty(project);
+  if (!existsSync(paths.root)) await checkProject(project);
   await mkdir(paths.root, { recursive: true });
   await checkDisk({ path: project });
+  using _lock = lockTrial(paths.root);
   await writeAtomically(join(paths.root, ".gitignore"), "*\n");
 
   await createProject(project);
@@ -54,10 +56,20 @@ export async function stopTrial(output: Output, dir: string): Promise<ExitCode> 
   if (!existsSync(paths.root))
     throw new AttestryError("NOT_FOUND", `${resolve(dir)} has no trial. Name the folder that you started it in.`);
 
+  using _lock = lockTrial(paths.root);
   const stopped = (await stopProcess(paths.notaryProcess)) ? ["notary"] : [];
   if (existsSync(paths.network)) stopped.push(...(await stopNetwork(paths.network)));
 
   output.printJson({ stopped });
   output.line(stopped.length === 0 ? "Nothing was running." : sanitize(`Stopped: ${stopped.join(", ")}.`));
   return 0;
+}
+
+function lockTrial(root: string): Disposable {
+  try {
+    return lockFile(join(root, "lock"));
+  } catch (error) {
+    if (sqliteFaultOf(error) !== "busy") throw error;
+    throw new AttestryError("CONFLICT_LOCKED", "Another command is starting or stopping this trial. Wait for it.");
+  }
 }

@@ -1,6 +1,8 @@
 /** The whole of docs/develop/contracts.md, and a trial that is edited, crashes, or loses a node. */
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { createServer } from "node:net";
 import { join } from "node:path";
 import { test } from "node:test";
 import { eventually } from "../../../../ledger/test-kit/chain.ts";
@@ -44,6 +46,26 @@ for (const { name, hasGeth, skip } of ledgers)
       await type("node scripts/deploy.js .attestry-trial/notary/keys/issuer.pem 4711");
       await assert.rejects(type("node scripts/accept.js samples/permit-2.txt"), { stdout: /verdict is revoked/ });
       assert.match(await type("node scripts/revoke.js samples/permit-2.txt"), /^Revoked, for \d+ gas/);
+    });
+
+    await t.test("follows a title after another program has taken the notary's port", async () => {
+      const { server } = JSON.parse(readFileSync(join(project, ".attestry-trial/trial.json"), "utf8"));
+      await type("npm stop");
+      await using other = createServer().listen(Number(new URL(server).port), "127.0.0.1");
+      await once(other, "listening");
+
+      assert.match(await type("npm start && npm run try:title"), /^After the freeze/m);
+    });
+
+    await t.test("works in a colleague's clone, also after a move", { skip: hasGeth && "once is enough" }, async () => {
+      const commit = "git init -q && git add -A && git -c user.name=A -c user.email=a@example.gov commit -qm First";
+      await type(`${commit} && git clone -q . ../clone`);
+      assert.doesNotMatch(await type("git ls-files"), /\.key|\.pem|^ledger|^\.attestry-trial/m);
+
+      const deploy = "npm start && npm run deploy; status=$?; npm stop; exit $status";
+      assert.match(await type(`cd ../clone; ${deploy}`), /^PermitDesk is at/m);
+      await type("mkdir ../projects && mv ../clone ../projects");
+      assert.match(await type(`cd ../projects/clone; ${deploy}`), /^PermitDesk is at/m);
     });
 
     await t.test("uses the next node when the first is down", { skip: !hasGeth && "it has one node" }, async () => {
