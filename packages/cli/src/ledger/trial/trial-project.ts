@@ -12,6 +12,11 @@ import type { Output } from "../../terminal/output.ts";
 
 const example = join(programRoot, "examples/contract");
 
+/** The register that the example's contract reads. */
+export async function readExampleRegister(): Promise<string> {
+  return JSON.parse(await readFile(join(example, "package.json"), "utf8")).config.ledgerRegister;
+}
+
 /** Accepts an empty folder, or an unconnected project such as a clone. */
 export async function checkProject(project: string): Promise<void> {
   if (!existsSync(join(project, "scripts/trial.js"))) return checkEmpty(project);

@@ -12,6 +12,7 @@ import {
   startProcess,
 } from "@attestry/network/internal/trial";
 import { mainFile, nodeOptions } from "../../settings/program-paths.ts";
+import { readExampleRegister } from "./trial-project.ts";
 
 type TrialPaths = Readonly<Record<"root" | "network" | "notary" | "notaryProcess", string>>;
 
@@ -43,7 +44,7 @@ export async function startTrialNotary({ network, notary, notaryProcess }: Trial
     arguments: [
       ...nodeOptions({ role: "notary" }),
       ...[mainFile, "up", "--data", notary, "--port", String(await choosePort(notaryProcess))],
-      ...["--ledger-registers", "land", "--anchor-every", "2"],
+      ...["--ledger-registers", await readExampleRegister(), "--anchor-every", "2"],
       ...(existsSync(network) ? ["--network", network] : []),
     ],
     // The user may have set these for a real notary.
