@@ -10,13 +10,24 @@ import { listConditions } from "./model/feed-conditions.ts";
 const rowsOf = (length: number, row = {}): Rows =>
   Object.fromEntries(Array.from({ length }, (_, index) => [index + 1, row]));
 
-test("a feed asks whether exports repeat files, and reports only a few missing ones until it is answered", async (t) => {
+test("a feed asks whether exports repeat files, and reports few or many deleted files until it is answered", async (t) => {
   const { admin, send } = await startRecorder(t);
   const settings = { target: "register", publishes: "proofs", folder: register, mapping: mappingWith() } as const;
   assert.deepEqual(listConditions(await admin.propose(register, settings))[0], { condition: "unanswered" });
   await send(rowsOf(23));
   assert.deepEqual(await send({ ...rowsOf(23), 1: { image: "" } }), { unchanged: 22, alarming: 1 });
-  assert.deepEqual(await send({ ...rowsOf(23, { image: "" }), 23: {} }), { unchanged: 23 });
+  assert.deepEqual(await send({ ...rowsOf(23, { image: "" }), 23: {} }), { unchanged: 1, alarming: 22 });
+  assert.equal((await admin.get(register)).openAlarms, 2, "the mass deletion adds one alarm");
+});
+
+test("exports of only new files raise no alarm, even if one is run again, until the settings expect all files", async (t) => {
+  const { admin, send } = await startRecorder(t);
+  const settings = { target: "register", publishes: "proofs", folder: register, mapping: mappingWith() } as const;
+  await admin.propose(register, settings);
+  await send(rowsOf(22));
+  const newOnly = { ...rowsOf(22, { image: "" }), 23: {} };
+  assert.deepEqual(await send(newOnly), { added: 1, unchanged: 22 });
+  assert.deepEqual(await send({ ...newOnly, 24: {} }), { added: 1, unchanged: 23 });
 
   const answered = await admin.propose(register, { ...settings, repeatsFiles: true });
   assert.ok(listConditions(answered).every(({ condition }) => condition !== "unanswered"));

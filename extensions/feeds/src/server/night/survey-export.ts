@@ -67,8 +67,8 @@ export interface Survey extends Pick<ExportTables, "exportedAtMs" | "completeAtM
 const yieldInterval = 64;
 const comparedAtOnce = 500;
 const maxUnread = 100;
-/** Until the settings say whether exports repeat files, at most this many missing ones raise alarms. */
-const maxUnaskedLosses = 20;
+/** If the settings do not say, two exports in a row that omit more files than this have only the new files. */
+const maxOmitted = 20;
 
 /** The order of rows does not count. */
 function encodeRecord({
@@ -112,7 +112,7 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
   // A flag without a column is the agency's choice that every change is a correction.
   const canClearFlags = mapping.tables.some(({ correction }) => listValueColumns(correction).length > 0);
   const expectsFiles = (): boolean =>
-    definition.repeatsFiles ?? (mapping.scope === "full" && omittedCount <= maxUnaskedLosses);
+    definition.repeatsFiles ?? (mapping.scope === "full" && omittedCount <= maxOmitted);
 
   async function describe(path: string): Promise<SourceFile | undefined> {
     const file = await source.describe(path);
@@ -227,12 +227,11 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
       if (result.isCorrection && canClearFlags) flagged.add(number);
       else flagged.delete(number);
 
-      const hasFiles = candidate.item.files.length > 0;
       const isSame = knownFingerprint === candidate.fingerprint;
-      if (isSame) hasRepeatedFile ||= hasFiles;
-      else if (knownFingerprint !== undefined && !hasFiles) omittedCount += 1;
-      const isStillOmitted = !expectsFiles() && knownFingerprint === markImageless(candidate.fingerprint);
-      if (isFirst && (isSame || isStillOmitted)) tally.counts.unchanged += 1;
+      const isStillOmitted = knownFingerprint === markImageless(candidate.fingerprint);
+      if (isSame && candidate.item.files.length > 0) hasRepeatedFile = true;
+      if (isStillOmitted) omittedCount += 1;
+      if (isFirst && (isSame || (isStillOmitted && !expectsFiles()))) tally.counts.unchanged += 1;
       else if (!areNamesMissing && !request.addsOnly) scratch.push("candidates", candidate);
       else if (unsorted.push(candidate) === comparedAtOnce) await sortByExistence(unsorted.splice(0), areNamesMissing);
     }
