@@ -17,7 +17,6 @@ export function formatProgress({ phase, done, total = done, secondsLeft }: FeedP
   return `${work} Time left: ${secondsLeft === undefined ? "not known yet" : `about ${formatDuration(secondsLeft)}`}.`;
 }
 
-/** Notes the feed's progress every few seconds, until the work has ended. */
 export async function withProgress<T>(output: Output, client: FeedClient, feed: string, work: Promise<T>): Promise<T> {
   const polls = runEvery("showing a feed's progress", pollIntervalMs, async (signal) => {
     const state = await client.get(feed).catch(() => undefined); // harmless: optional; the work reports its own errors

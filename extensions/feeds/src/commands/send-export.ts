@@ -5,13 +5,14 @@ import { AttestryError, type ErrorCode, encodeUtf8 } from "@attestry/core";
 import type { FeedNight, FeedProgress, FeedSettings, HttpOptions } from "@attestry/core/client";
 import { createSend, getJson, readJson } from "@attestry/core/internal/requests";
 import { pause } from "@attestry/core/retry";
-import { type FeedMapping, findTableFiles, parseFeedMapping } from "@attestry/intake/feed";
+import { findTableFiles, parseFeedMapping } from "@attestry/intake/feed";
 import {
   type ExportSource,
   findExportsToSend,
   type SourceFile,
   type Unread,
 } from "../server/sources/exports-to-send.ts";
+import type { SentPlan, SentResult } from "../server/take-sent.ts";
 import { splitOffProgress } from "./feed-progress.ts";
 
 /** An export counts as complete when it has not changed for this long, since the job that wrote it runs the command. */
@@ -19,22 +20,13 @@ const quietMs = 2000;
 /** An office's whole past may take that long. The notary sends a byte every few seconds, so a lost connection is noticed. */
 const timeoutMs = 48 * 3_600_000;
 
-interface Answer {
-  readonly night?: FeedNight;
-  readonly earlierNights?: readonly FeedNight[];
-  readonly openRefusals?: number;
-  readonly unread?: readonly Unread[];
-  readonly neededFiles?: readonly string[];
-  readonly isTaken?: boolean;
+type Answer = Partial<SentResult & SentPlan> & {
   readonly error?: { readonly code: ErrorCode; readonly message: string };
-}
+};
 
-export interface SendResult {
+export interface SendResult extends Pick<SentResult, "openRefusals" | "unread"> {
   /** Oldest first. If nothing was new, the last one that was taken before. */
   readonly nights: readonly FeedNight[];
-  readonly openRefusals: number;
-  /** The first folders and archives that are not read, and not dismissed. */
-  readonly unread: readonly Unread[];
 }
 
 async function describeFiles(source: ExportSource, folder: string): Promise<SourceFile[]> {
@@ -90,10 +82,6 @@ async function* encodeExport(
   yield encodeLine({ isEnd: true, unread: others.map((item) => ({ ...item, path: item.path.slice(0, 100) })) });
 }
 
-function listTables(mapping: FeedMapping, paths: Iterable<string>): string[] {
-  return findTableFiles(mapping, paths).flat();
-}
-
 /** @param folder a path without links @throws USAGE_FILE, POLICY_FORBIDDEN, UNAVAILABLE_* */
 export async function sendExport(
   options: HttpOptions,
@@ -104,12 +92,10 @@ export async function sendExport(
   const feedPath = `/v1/feeds/${encodeURIComponent(feed)}`;
   const settings = await getJson<FeedSettings>(createSend(options), `${feedPath}/settings`, ["mapping"]);
   const mapping = parseFeedMapping(settings.mapping);
+  const listTables = (paths: Iterable<string>): string[] => findTableFiles(mapping, paths).flat();
 
   async function post(source: ExportSource, files: readonly SourceFile[], neededFiles?: readonly string[]) {
-    const tables = listTables(
-      mapping,
-      files.map(({ path }) => path),
-    );
+    const tables = listTables(files.map(({ path }) => path));
     const body = encodeExport(source, files, new Set([...tables, ...(neededFiles ?? [])]));
     const send = createSend({
       ...options,
@@ -137,16 +123,13 @@ export async function sendExport(
   }
 
   /** Asks with the tables alone, so that the images of an old archive are not read each night. */
-  async function isTaken(source: ExportSource): Promise<boolean> {
-    const tables = await Array.fromAsync(listTables(mapping, source.listFiles()), source.describe);
-    return (
-      (
-        await post(
-          source,
-          tables.filter((file) => file !== undefined),
-        )
-      ).isTaken === true
+  async function wasTaken(source: ExportSource): Promise<boolean> {
+    const tables = await Array.fromAsync(listTables(source.listFiles()), source.describe);
+    const { isTaken = false } = await post(
+      source,
+      tables.filter((file) => file !== undefined),
     );
+    return isTaken;
   }
 
   const sources = withFileErrors(folder, "read", () =>
@@ -156,7 +139,7 @@ export async function sendExport(
   let openRefusals = 0;
   let unread: readonly Unread[] = [];
   for (const source of sources) {
-    if (source !== sources.at(-1) && (await isTaken(source))) continue;
+    if (source !== sources.at(-1) && (await wasTaken(source))) continue;
     const files = await describeQuietFiles(source, folder);
     const answer = await post(source, files, (await post(source, files)).neededFiles);
     for (const night of [...(answer.earlierNights ?? []), answer.night]) nights.set(night.id, night);

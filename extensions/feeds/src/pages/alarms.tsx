@@ -7,22 +7,19 @@ import { useId, useRef, useState } from "preact/hooks";
 import { AlarmDifferences, RecordLink } from "./alarm-differences.tsx";
 import { AlarmGroup } from "./alarm-group.tsx";
 import { createFeedsClient } from "./feed-client.ts";
-import type { FeedContext, FeedWords } from "./feed-frame.tsx";
+import type { FeedWords, SectionProps } from "./feed-frame.tsx";
 import { usePages } from "./use-pages.ts";
 
 type Decision = "accepted" | "rejected";
 
-interface AlarmsProps extends FeedContext {
+interface AlarmsProps extends SectionProps {
   /** How many are open. */
   readonly count: number;
-  /** A value that changes whenever the feed's last night changes. */
-  readonly version: string;
   onDecided(): void;
 }
 
-interface AlarmListProps extends FeedContext {
+interface AlarmListProps extends SectionProps {
   readonly state: FeedAlarm["state"];
-  readonly version: string;
   onDecided(decision: Decision): void;
 }
 

@@ -26,6 +26,11 @@ export interface FeedContext {
   readonly target: MappingTarget;
 }
 
+export interface SectionProps extends FeedContext {
+  /** A value that changes whenever the feed's last night changes. */
+  readonly version: string;
+}
+
 interface FeedFrameProps {
   readonly words: FeedWords;
   readonly route: Route;

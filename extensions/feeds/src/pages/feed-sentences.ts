@@ -2,7 +2,6 @@
 import type { FeedAlarm, FeedState } from "@attestry/core/client";
 import type { words as en } from "../words/en/register-feeds.ts";
 
-/** What accepting a group does, or has yet to do. */
 export function describeGroup({ groupEffects, remaining }: typeof en.alarm, alarm: FeedAlarm): string[] {
   const { kind, state, isUniform, isLoss, isRestored, remainingCount } = alarm;
   if (state === "accepted") return remainingCount ? [remaining(remainingCount)] : [];
@@ -11,7 +10,6 @@ export function describeGroup({ groupEffects, remaining }: typeof en.alarm, alar
   return [kind === "file" && isLoss ? groupEffects.withheld : groupEffects[kind]];
 }
 
-/** What is wrong with a feed's exports. */
 export function describeProblems(
   { conditions, refusal }: typeof en,
   feed: FeedState,

@@ -87,7 +87,6 @@ export function FeedSummary({ words, target, settings }: FeedSummaryProps): VNod
   );
 }
 
-/** Where the export must be put, or which command sends it. */
 export function Delivery({
   words: { delivery },
   name,

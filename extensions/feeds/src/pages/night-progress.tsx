@@ -11,7 +11,6 @@ interface NightProgressProps {
   readonly progress: FeedProgress;
 }
 
-/** An estimate is given in whole minutes, and from two hours on in whole hours. */
 function formatEstimate(seconds: number, language: string): string {
   const minutes = Math.max(Math.ceil(seconds / 60), 1);
   const [unit, count] = minutes < 120 ? ["minute", minutes] : ["hour", Math.round(minutes / 60)];

@@ -6,14 +6,12 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { describePart, RecordLink } from "./alarm-differences.tsx";
 import { createFeedsClient } from "./feed-client.ts";
-import type { FeedContext } from "./feed-frame.tsx";
+import type { FeedContext, SectionProps } from "./feed-frame.tsx";
 import { listTableNames, RefusedRow } from "./refusals.tsx";
 import { usePages } from "./use-pages.ts";
 
-interface NightsProps extends FeedContext {
+interface NightsProps extends SectionProps {
   readonly settings: FeedSettings | undefined;
-  /** A value that changes whenever the feed's last night changes. */
-  readonly version: string;
 }
 
 type NightProps = NightsProps & { readonly night: FeedNight };

@@ -7,15 +7,13 @@ import { describePlace } from "@attestry/portal/internal/registers";
 import type { VNode } from "preact";
 import { useId, useRef, useState } from "preact/hooks";
 import { createFeedsClient } from "./feed-client.ts";
-import type { FeedContext } from "./feed-frame.tsx";
+import type { FeedContext, SectionProps } from "./feed-frame.tsx";
 import { usePages } from "./use-pages.ts";
 
-interface RefusalsProps extends FeedContext {
+interface RefusalsProps extends SectionProps {
   readonly settings: FeedSettings | undefined;
   /** How many are open. */
   readonly count: number;
-  /** A value that changes whenever the feed's last night changes. */
-  readonly version: string;
   onDismissed(): void;
 }
 

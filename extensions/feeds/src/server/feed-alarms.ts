@@ -41,6 +41,9 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
   lost: "The alarm's details are lost. Reject it, or wait for the next export.",
 };
 
+const obstacleError = (obstacle: FeedObstacle["code"], message = obstacleMessages[obstacle]): AttestryError =>
+  new AttestryError("CONFLICT_EXISTS", message, { data: { obstacle } });
+
 /** Only the rules that version 0.5.0 wrote refuse a removal. */
 const oldRemovalRulesMessage =
   "The approved rules do not remove a record in this state. Leave the alarm open. An administrator saves the feed's settings again, and the officers approve them.";
@@ -170,13 +173,10 @@ export async function decideAlarm(
   if (alarm.state === state || (alarm.state === "accepted" && isFinal))
     throw new AttestryError("CONFLICT_EXISTS", `${alarm.decided?.who} has already ${alarm.state} this alarm.`);
   if (state === "accepted" && isRestored(alarm, context.past))
-    throw new AttestryError("CONFLICT_EXISTS", "A later export has what was missing, so there is nothing to accept.", {
-      data: { obstacle: "outdated" },
-    });
+    throw obstacleError("outdated", "A later export has what was missing, so there is nothing to accept.");
   if (state === "accepted" && obstacle === "rules" && alarm.kind === "vanished")
-    throw new AttestryError("CONFLICT_EXISTS", oldRemovalRulesMessage, { data: { obstacle } });
-  if (state === "accepted" && obstacle !== undefined)
-    throw new AttestryError("CONFLICT_EXISTS", obstacleMessages[obstacle], { data: { obstacle } });
+    throw obstacleError(obstacle, oldRemovalRulesMessage);
+  if (state === "accepted" && obstacle !== undefined) throw obstacleError(obstacle);
   if (isAdoption) checkAdoption(state, comparison);
   if (state === "accepted" && details?.item !== undefined && comparison?.kind === "different") {
     if (!context.isApproved)
@@ -187,10 +187,7 @@ export async function decideAlarm(
       acceptedBy: principal,
       isAdoption,
     });
-    if (refusal !== undefined)
-      throw new AttestryError("CONFLICT_EXISTS", `${obstacleMessages.rules} ${refusal.detail ?? ""}`.trim(), {
-        data: { obstacle: "rules" },
-      });
+    if (refusal !== undefined) throw obstacleError("rules", `${obstacleMessages.rules} ${refusal.detail ?? ""}`.trim());
   }
   const decided = { who: principal.name, reason, time: toIsoTime(context.now()) };
   // Whoever could only reject has not said that the record is right: the office may have blacked something out.

@@ -20,17 +20,18 @@ function setUp(target: Partial<FeedTarget>) {
   let night = stub<StoredNight>({
     refusals: { openCount: 2, entries: { id: "v1", count: 1 }, heldRows: { id: "held", count: 1 } },
   });
-  const putListPage: FeedStore["putListPage"] = async (id, _page, items) => void pages.set(id, items);
+  const putListPage: FeedStore["putListPage"] = async (id, _page, items) =>
+    void pages.set(id.replace("list ", ""), items);
   const context = stub<AlarmContext>({
     target: { mayDecide: () => true, readInsights: async () => ["values", "values"], ...target },
     store: {
       listNights: async () => [night],
       loadHasher: async () => (text) => text,
       readLogSize: () => 1,
-      readListPage: async (id) => pages.get(id)?.slice(),
+      readListPage: async (id) => pages.get(id.replace("list ", ""))?.slice(),
       putListPage,
       updateListPage: putListPage,
-      removeListPage: async (id) => void pages.delete(id),
+      removeListPage: async (id) => void pages.delete(id.replace("list ", "")),
       async putDismissal(_principal, _feed, next) {
         night = next;
       },

@@ -45,8 +45,6 @@ import { type FolderState, takeFolder } from "./take-folder.ts";
 import { type SentPlan, type SentResult, takeSent } from "./take-sent.ts";
 import { createCaseTarget } from "./vault/case-target.ts";
 
-export type { Decision };
-
 /** Methods that name a feed throw NOT_FOUND. Lists are newest first, and `before` is the id at which the last page ended. */
 export interface Feeds {
   readonly hasFolder: boolean;
@@ -78,7 +76,6 @@ export interface Feeds {
   takeSent(principal: Principal, name: string, source: ExportSource, isPlan: boolean): Promise<SentResult | SentPlan>;
   /** Call it before a restore is confirmed. Safe to repeat. */
   noteRestore(): Promise<void>;
-  /** Looks into the folders from now on. */
   start(): void;
   /** Takes what is due now, as is done each minute. Never rejects. */
   runDue(): Promise<void>;

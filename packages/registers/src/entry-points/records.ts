@@ -1,5 +1,6 @@
 /** Records, their fields, and who may see them. */
 
+export { listMoves } from "../corrections/record-difference.ts";
 export { isRespelling } from "../fields/names/respelling.ts";
 export { normalizeName } from "../fields/normalize-name.ts";
 export { isOutlineField } from "../fields/place-fields.ts";

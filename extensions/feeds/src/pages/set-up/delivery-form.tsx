@@ -22,7 +22,6 @@ interface DeliveryFormProps {
   readonly session: Session;
   readonly target: MappingTarget;
   readonly earlier: FeedSettings | undefined;
-  /** Whether the notary has a folder for feeds. */
   readonly hasFolder: boolean;
   /** Undefined while a question is open. */
   readonly mapping: FeedMapping | undefined;

@@ -89,7 +89,6 @@ function guessFileLayout(pattern: string, file: SampleFile, draft: FeedDraft): T
   return { file: pattern, hasHeader, ...(file.sheets.length > 1 && { sheet: name }) };
 }
 
-/** The texts that the draft reads as days. */
 export const listSampleDays = (draft: FeedDraft, night: SampleNight): string[] =>
   draft.tables.flatMap((table) => listDays(table, sampleOf(table, draft, night)));
 

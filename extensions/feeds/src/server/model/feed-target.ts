@@ -94,7 +94,6 @@ export type Comparison =
       readonly isFirstFile?: boolean;
       /** The log entry that last sealed the record's past. An alarm from before it must not keep its item. */
       readonly sealEntry?: number | undefined;
-      /** Whether the item equals an earlier version of the record. */
       readonly isEarlierVersion: boolean;
     };
 
@@ -155,7 +154,6 @@ export interface FeedTarget {
   findScan?(item: ItemToWrite): FeedAlarm["newScan"];
   /** Erases what `storeFiles` has stored for an alarm, if its record is expunged. Safe to repeat. */
   eraseIfExpunged?(number: string, storedFiles: string): Promise<void>;
-  /** Whether the principal may accept and reject this target's alarms. */
   mayDecide(principal: Principal): boolean;
 }
 

@@ -46,7 +46,7 @@ testCases(
     });
     for (const number of "12345") scratch.push("accepted a", createRemoval(context, number));
     await applyAccepted(context, group, "vanished");
-    return { changed, uncovered: [...scratch.readPages("uncovered vanished", 10)].flat().length };
+    return { changed, uncovered: [...scratch.readPages("uncovered vanished")].flat().length };
   },
   {
     "removes them all": [{}, { changed: 5, uncovered: 0 }],

@@ -5,7 +5,7 @@
 import type { FeedAlarm } from "@attestry/core/client";
 import type { Principal } from "@attestry/notary/internal/access";
 import type { StoredAlarm } from "../store/feed-store.ts";
-import { type ComparedCandidate, hasFileDifference, pageSize, toCached } from "./apply-export.ts";
+import { type ComparedCandidate, hasFileDifference, toCached } from "./apply-export.ts";
 import type { DifferingRow } from "./classify-difference.ts";
 import { findPattern } from "./difference-pattern.ts";
 import { listChangedParts, type NightContext, storeFiles } from "./night-context.ts";
@@ -48,7 +48,7 @@ export async function applyAccepted(context: NightContext, group: StoredAlarm, k
     checkedCount = changeCount;
     return (await store.listAlarms(definition.name)).some(({ id, state }) => id === group.id && state === "accepted");
   }
-  for (const page of scratch.readPages<DifferingRow>(`accepted ${group.id}`, pageSize)) {
+  for (const page of scratch.readPages<DifferingRow>(`accepted ${group.id}`)) {
     const numbers = page.map(({ item }) => item.record.number);
     const insights = decider === undefined ? [] : await target.readInsights(decider, numbers);
     const comparisons = await target.compare(page.map(({ item }) => item));

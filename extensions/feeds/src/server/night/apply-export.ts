@@ -34,11 +34,9 @@ export interface NightRun extends FormerReadings {
   readonly backlog: Backlog | undefined;
   /** From `listKnownAlarms`, by their differences. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
-  /** Called for a difference that has an alarm already. */
   onKnownAlarm(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;
 }
 
-export const pageSize = 1000;
 const maxStoringFiles = 128;
 const maxStoringBytes = 64 * 1024 * 1024;
 
@@ -74,7 +72,6 @@ export function mayPassAsCorrection(candidate: ComparedCandidate, isOlder: boole
 export const toCached = ({ fingerprint }: Candidate, { lacksImage }: Pick<Different, "lacksImage">): string =>
   lacksImage ? markImageless(fingerprint) : fingerprint;
 
-/** Groups whose files are stored together. */
 function* groupForStoring(candidates: readonly Candidate[]): Generator<Candidate[]> {
   let group: Candidate[] = [];
   let bytes = 0;
@@ -223,7 +220,7 @@ export async function applyExport(context: NightContext, run: NightRun): Promise
       scratch.push(run.knownAlarms.has(removal.fingerprint) ? "candidates" : "vanished", removal);
     }
   context.progress?.startTaking(scratch.countOf("candidates"));
-  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+  for (const page of scratch.readPages<Candidate>("candidates")) {
     signal.throwIfAborted();
     await applyPage(context, run, page);
   }

@@ -2,11 +2,12 @@
 import { inChunks } from "@attestry/platform/internal/system";
 import { type FeedPast, isAboutLoss } from "../store/feed-past.ts";
 import { type GroupMember, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
-import { countMembers, putsUnderReview, readMembers } from "../store/group-members.ts";
-import { type NightRun, pageSize } from "./apply-export.ts";
+import { countMembers, memberListOf, putsUnderReview, readMembers } from "../store/group-members.ts";
+import { putList } from "../store/refusal-list.ts";
+import type { NightRun } from "./apply-export.ts";
 import { isImageless } from "./fingerprint-cache.ts";
-import { saveMembers } from "./group-lists.ts";
 import type { NightContext } from "./night-context.ts";
+import { pageSize } from "./night-scratch.ts";
 
 /**
  * An older export can only bring back what was lost, and only if it was written anew, as after a truncated one. It may be
@@ -78,7 +79,7 @@ export async function shortenGroups(
     for await (const page of inChunks(members ?? (await listPossibleMembers(context)), pageSize))
       remaining.push(...page.filter((member) => isLeft(member) && !isCarriedOut(member)));
     if (remaining.length === members?.length) continue;
-    await saveMembers(context, { alarm: group.id, night: run.night.id }, remaining);
+    await putList(store, memberListOf(group.id, run.night.id), remaining);
     counts[group.id] = remaining.length;
   }
   return Object.keys(counts).length > 0 ? counts : undefined;

@@ -20,7 +20,7 @@ const charactersPerWrite = 64 * 1024;
 export const markImageless = (fingerprint: string): string => `-${fingerprint}`;
 export const isImageless = (cached: string): boolean => cached.startsWith("-");
 
-/** Loads the cache into the scratch. Returns whether the cache counts, that is, whether it has the logged hash. */
+/** Loads the cache into the scratch. Discard those rows if this returns false: the cache lacks the logged hash. */
 export async function loadCache(
   path: string,
   loggedHash: string | undefined,
@@ -33,9 +33,7 @@ export async function loadCache(
     .pause();
   for await (const rows of streamRows(chunks, { separator: "\t", hasQuotes: false }))
     for (const { cells } of rows) scratch.follow(cells[0] ?? "", cells[1] ?? "");
-  if (hasher.digest("hex") === loggedHash) return true;
-  scratch.unfollowAll();
-  return false;
+  return hasher.digest("hex") === loggedHash;
 }
 
 /**

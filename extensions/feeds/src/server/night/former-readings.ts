@@ -12,7 +12,6 @@ export interface ComparedRow {
   readonly comparison: Comparison;
 }
 
-/** How far a night reckons with the former reading. */
 export interface FormerReadings {
   /** Only a record that was last written before this entry of the log gets a word back without a person. */
   readonly restoresBefore: number;

@@ -11,7 +11,7 @@ function contextOf(scratch: NightScratch, count: number): NightContext {
     scratch,
     definition: { mapping: { scope: "full" } },
     hashText: String,
-    store: { readFound: async () => undefined },
+    store: { readListPage: async () => undefined },
     target: { listImportedNumbers: () => Array.from({ length: count }, (_, index) => String(index)) },
   } as unknown as NightContext;
 }

@@ -3,7 +3,6 @@
  * keeps the numbers of the records that it has found in the target, and that were not followed before.
  */
 import type { StoredNight } from "../store/feed-store.ts";
-import { pageSize } from "./apply-export.ts";
 import { isTooMany } from "./classify-difference.ts";
 import { createRemoval, type NightContext } from "./night-context.ts";
 
@@ -12,7 +11,7 @@ export async function saveFound(context: NightContext, night: string): Promise<n
   const { definition, target, store, scratch } = context;
   if (definition.mapping.scope !== "full" || target.listImportedNumbers === undefined) return undefined;
   let page = 0;
-  for (const numbers of scratch.readPages<string>("found", pageSize)) await store.putFound(night, page++, numbers);
+  for (const numbers of scratch.readPages<string>("found")) await store.putListPage(`found ${night}`, page++, numbers);
   return page;
 }
 
@@ -21,7 +20,7 @@ export async function followFound(context: NightContext, nights: readonly Stored
   const { target, store, scratch } = context;
   for (const { id, foundPages = 0 } of nights)
     for (let page = 0; page < foundPages; page++) {
-      const numbers = await store.readFound(id, page);
+      const numbers = await store.readListPage<string>(`found ${id}`, page);
       if (numbers === undefined) {
         for await (const number of target.listImportedNumbers?.() ?? []) scratch.follow(number, "");
         return;

@@ -1,11 +1,12 @@
-/** How a night writes the list of a group's members, and finds a row in the lists of earlier groups. */
+/** How a night describes a group's members, and finds a row in the lists of earlier groups. */
 import { inChunks } from "@attestry/platform/internal/system";
 import type { FeedPast } from "../store/feed-past.ts";
-import { type GroupMember, type MemberList, sampleSize } from "../store/feed-store.ts";
+import { type GroupMember, sampleSize } from "../store/feed-store.ts";
 import { readMembers } from "../store/group-members.ts";
-import { differenceOf, pageSize } from "./apply-export.ts";
+import { differenceOf } from "./apply-export.ts";
 import { type DifferingRow, isWithdrawal } from "./classify-difference.ts";
 import type { NightContext } from "./night-context.ts";
+import { pageSize } from "./night-scratch.ts";
 
 /** A row that is marked as deleted has the same difference as one that has vanished, but belongs to another group. */
 export function toMember(row: DifferingRow): GroupMember {
@@ -24,16 +25,6 @@ export function drawSample(rows: Iterable<DifferingRow>): DifferingRow[] {
   return sample;
 }
 
-export async function saveMembers(
-  { store }: NightContext,
-  list: MemberList,
-  members: readonly GroupMember[],
-): Promise<void> {
-  for (let start = 0; start < members.length; start += pageSize)
-    await store.putMembers(list, start / pageSize, members.slice(start, start + pageSize));
-}
-
-/** Notes the differences that groups stand for. */
 export async function loadKnownMembers({ store, scratch }: NightContext, past: FeedPast): Promise<void> {
   for (const group of past.alarms)
     for await (const members of inChunks((await readMembers(store, group, past)) ?? [], pageSize))

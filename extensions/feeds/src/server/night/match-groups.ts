@@ -5,12 +5,11 @@ import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { FeedPast } from "../store/feed-past.ts";
 import type { StoredAlarm } from "../store/feed-store.ts";
 import { countMembers } from "../store/group-members.ts";
-import { pageSize } from "./apply-export.ts";
 import { type DifferingRow, isTooMany, isTruncated } from "./classify-difference.ts";
 import { findGroupId } from "./group-lists.ts";
 import type { NightContext } from "./night-context.ts";
 
-interface MatchDeps {
+export interface MatchDeps {
   readonly past: FeedPast;
   /** As in `NightRun`. */
   readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
@@ -23,7 +22,7 @@ interface MatchedGroups {
 }
 
 export async function* readRows({ scratch }: NightContext, kind: FeedAlarm["kind"]): AsyncGenerator<DifferingRow> {
-  for (const page of scratch.readPages<DifferingRow>(kind, pageSize)) {
+  for (const page of scratch.readPages<DifferingRow>(kind)) {
     await yieldToRequests();
     yield* page;
   }

@@ -24,8 +24,6 @@ test("a night whose notary was silent writes and tells nothing more, even after 
     removeListPage: write,
     putDismissal: write,
     putRestoreNote: write,
-    putFound: write,
-    putMembers: write,
     putAlarm: write,
     putAlarmDetails: write,
   };
@@ -39,12 +37,12 @@ test("a night whose notary was silent writes and tells nothing more, even after 
       notify: deps.notify,
     }) as [];
     for (const attempt of writes) await attempt();
-    assert.equal(write.mock.callCount(), 13);
+    assert.equal(write.mock.callCount(), 11);
 
     clock.mock.mockImplementation(() => 6000);
     await sendHeartbeat();
     for (const attempt of writes) await assert.rejects(attempt(), /another may have taken over/);
-    assert.equal(write.mock.callCount(), 13);
+    assert.equal(write.mock.callCount(), 11);
     assert.equal(deps.signal.aborted, true);
   });
 });

@@ -16,7 +16,6 @@ export interface NightClaims {
 const topic = "feeds";
 const claimedFault = "feed_claimed";
 
-/** Whether `run` has refused because another notary works on the feed. */
 export const isClaimedElsewhere = (error: unknown): boolean =>
   isAttestryError(error) && error.data["fault"] === claimedFault;
 

@@ -5,7 +5,6 @@
 import type { FeedProgress } from "@attestry/core/client";
 import type { Peers } from "@attestry/notary/internal/peers";
 
-/** What a night tells of itself. */
 export interface ProgressReporter {
   read(rowCount: number): void;
   startTaking(total: number): void;

@@ -2,7 +2,6 @@
 import type { FeedOpenRefusal, FeedRefusal } from "@attestry/core/client";
 import { entryIdOf, isUnread, type RefusalEntry } from "../store/refusal-list.ts";
 
-/** What a night knows of an entry. */
 export type Refused = Pick<RefusalEntry, "id" | "fingerprint" | "count" | "number" | "refusal" | "problem" | "file"> &
   Partial<Pick<RefusalEntry, "origins" | "name" | "night" | "isDismissed" | "isOwnFile">>;
 
@@ -71,11 +70,8 @@ export interface SettlingNight extends Pick<RefusalEntry, "night" | "name" | "si
   readonly isNewest: boolean;
   /** It has every record, so what it does not refuse again is mended. */
   readonly isComplete: boolean;
-  /** Whether its tables have that record. */
   hasRow(number: string): boolean;
-  /** Whether a late file has completed that record. */
   isCompleted(number: string): boolean;
-  /** Whether it has read that folder or archive. */
   hasRead(path: string): boolean;
 }
 

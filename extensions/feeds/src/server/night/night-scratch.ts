@@ -4,6 +4,8 @@ import type { FeedMapping, RowSpool } from "@attestry/intake/feed";
 import { openScratchDatabase } from "../sources/scratch-database.ts";
 import { createFileIndex, fileIndexTables, hasCellAfterWildcard } from "./file-index.ts";
 
+export const pageSize = 1000;
+
 /** Lists of JSON values, by name. */
 export type ListName =
   | "candidates"
@@ -24,7 +26,6 @@ export interface NightScratch extends Disposable {
    * @param fingerprint of a row, with its files, that needs no change; empty if none is known
    */
   follow(number: string, fingerprint: string): void;
-  /** Forgets the fingerprint of a record, if it is followed. */
   forgetFingerprint(number: string): void;
   unfollow(number: string): void;
   unfollowAll(): void;
@@ -45,7 +46,7 @@ export interface NightScratch extends Disposable {
   push(list: ListName, value: unknown): void;
   countOf(list: ListName): number;
   readAll<T>(list: ListName): IteratorObject<T>;
-  readPages<T>(list: ListName, pageSize: number): Iterable<T[]>;
+  readPages<T>(list: ListName): Iterable<T[]>;
 }
 
 /** @param mapping says how files will be looked up */
@@ -88,7 +89,7 @@ export function openNightScratch(mapping: Pick<FeedMapping, "tables"> = { tables
   const counts = new Map<ListName, number>();
   const countOf = (list: ListName): number => counts.get(list) ?? 0;
 
-  function* readPages<T>(list: ListName, pageSize: number): Generator<T[]> {
+  function* readPages<T>(list: ListName): Generator<T[]> {
     for (let start = 0; start < countOf(list); start += pageSize)
       yield Array.from(readPage.list(list, start, pageSize), ([content]) => JSON.parse(content));
   }
@@ -134,7 +135,7 @@ export function openNightScratch(mapping: Pick<FeedMapping, "tables"> = { tables
       counts.set(list, countOf(list) + 1);
     },
     countOf,
-    readAll: <T>(list: ListName) => readPages<T>(list, 1000).flatMap((page) => page.values()),
+    readAll: <T>(list: ListName) => readPages<T>(list).flatMap((page) => page.values()),
     readPages,
     [Symbol.dispose]: () => database.close(),
   };

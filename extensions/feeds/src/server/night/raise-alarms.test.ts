@@ -43,7 +43,7 @@ async function raise(given: Case) {
     store: {
       readLogSize: () => 20,
       putAlarm: async (_feed, raised) => void alarms.push(raised),
-      putMembers: async () => {},
+      putListPage: async () => {},
       readAlarmDetails: async () => ({ version: "1", item: row.item, storedFiles: "old", ...given.repeats }),
       putAlarmDetails: async (_id, details) => void stored.push(details),
     },

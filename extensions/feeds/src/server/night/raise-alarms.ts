@@ -2,7 +2,6 @@
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { isWithheld } from "../model/feed-target.ts";
-import type { FeedPast } from "../store/feed-past.ts";
 import {
   type AlarmDetails,
   listSampleIds,
@@ -10,13 +9,16 @@ import {
   type StoredAlarm,
   type StoredNight,
 } from "../store/feed-store.ts";
+import { memberListOf } from "../store/group-members.ts";
+import { putList } from "../store/refusal-list.ts";
 import { applyAccepted } from "./apply-accepted.ts";
-import { type ComparedCandidate, differenceOf, hasFileDifference, pageSize } from "./apply-export.ts";
+import { type ComparedCandidate, differenceOf, hasFileDifference } from "./apply-export.ts";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
 import { findPattern, listCommonPatterns } from "./difference-pattern.ts";
-import { drawSample, saveMembers, toMember } from "./group-lists.ts";
-import { matchGroups, readRows } from "./match-groups.ts";
+import { drawSample, toMember } from "./group-lists.ts";
+import { type MatchDeps, matchGroups, readRows } from "./match-groups.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
+import { pageSize } from "./night-scratch.ts";
 
 type AlarmKind = FeedAlarm["kind"];
 
@@ -30,20 +32,13 @@ interface GroupFacts {
 const listNameOf = ({ kind, isWithdrawal }: GroupFacts) => `${isWithdrawal ? "withdrawn" : "other"} ${kind}` as const;
 
 export interface AlarmRaiser {
-  /** Notes that a difference has returned. */
   repeat(alarm: StoredAlarm, candidate: ComparedCandidate): Promise<void>;
-  /** Raises the alarms for the scratch's list of that kind. */
   raiseAll(kind: AlarmKind): Promise<void>;
-  /** The night's `groupIds`. */
   listGroupIds(): string[] | undefined;
 }
 
-export interface AlarmDeps {
+export interface AlarmDeps extends MatchDeps {
   readonly night: StoredNight;
-  readonly past: FeedPast;
-  /** As in `NightRun`. */
-  readonly knownAlarms: ReadonlyMap<string, StoredAlarm>;
-  readonly followedCount: number;
   /** An older export is taken again unchanged. Later ones have settled those of its differences that no group has. */
   readonly isReplay?: boolean;
   /** Tells the people on duty. It is called first, so that a crash repeats a notice instead of losing it. */
@@ -138,7 +133,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     let group = known?.isWithdrawal === facts.isWithdrawal ? known : undefined;
     if (group === undefined) await deps.notify(facts.kind, members.length);
     const id = group?.id ?? idOf(difference);
-    await saveMembers(context, { alarm: id }, members);
+    await putList(store, memberListOf(id), members);
     const sampleIds = listSampleIds({ id, count: members.length, hasMembers: true });
     for (const [index, candidate] of (await compareRows(drawSample(listMembers()))).entries())
       await store.putAlarmDetails(sampleIds[index] as string, await describe(candidate));

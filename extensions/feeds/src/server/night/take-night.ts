@@ -11,7 +11,7 @@ import { findLastDecidedSize, listRepeatedNights, precedesAcceptance } from "../
 import { type FeedPast, readFeedPast } from "../store/feed-past.ts";
 import type { StoredNight } from "../store/feed-store.ts";
 import { entryIdOf, findRefusalNight, listUnmerged, readFlagged, readRefusalList } from "../store/refusal-list.ts";
-import { applyCorrections, applyExport, type NightRun, pageSize } from "./apply-export.ts";
+import { applyCorrections, applyExport, type NightRun } from "./apply-export.ts";
 import { type DifferingRow, isTooMany } from "./classify-difference.ts";
 import { findGoneDifferences, listKnownAlarms, shortenGroups } from "./earlier-alarms.ts";
 import { endNight, type IncompleteExport } from "./end-night.ts";
@@ -103,7 +103,7 @@ export async function planNight(deps: NightDeps): Promise<string[] | Waiting> {
   const { survey } = await startSurvey(deps, scratch);
   if ("code" in survey) return survey;
   const paths = survey.lateRows.flatMap(({ files }) => files.map(({ path }) => path));
-  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+  for (const page of scratch.readPages<Candidate>("candidates")) {
     const items = page.flatMap(({ item }) => (item.files.length > 0 ? item : []));
     for (const [index, { kind }] of (await deps.target.compare(items)).entries())
       if (kind === "absent" || kind === "different") paths.push(...(items[index]?.files ?? []).map(({ path }) => path));
@@ -114,7 +114,7 @@ export async function planNight(deps: NightDeps): Promise<string[] | Waiting> {
 export async function hasManyNewRecords({ target, scratch }: NightContext, { unknownCount }: Survey): Promise<boolean> {
   if (unknownCount < minBacklog) return false;
   let newCount = 0;
-  for (const page of scratch.readPages<Candidate>("candidates", pageSize)) {
+  for (const page of scratch.readPages<Candidate>("candidates")) {
     const comparisons = await target.compare(page.flatMap(({ item }) => (item.isRemoved ? [] : item)));
     newCount += comparisons.filter(({ kind }) => kind === "absent").length;
     if (newCount >= minBacklog) return true;

@@ -31,8 +31,6 @@ export function underLease<Deps extends WritingDeps>(deps: Deps, lease: Lease | 
       removeListPage: checked(store.removeListPage),
       putDismissal: checked(store.putDismissal),
       putRestoreNote: checked(store.putRestoreNote),
-      putFound: checked(store.putFound),
-      putMembers: checked(store.putMembers),
       putAlarm: checked(store.putAlarm),
       putAlarmDetails: checked(store.putAlarmDetails),
     },

@@ -4,19 +4,21 @@ import type { ChangeDraft } from "@attestry/core/internal/draft";
 import {
   compareFractions,
   expungementKind,
-  type Fraction,
   feedStepNameOf,
   parseWrongReferences,
   referenceLinkKind,
   removedValue,
   sealKind,
-  subtractFractions,
-  toFraction,
-  toShare,
+  sumShares,
 } from "@attestry/core/internal/register";
-import { allows, type Change, type Holding, partyField, type RecordState, type Rules } from "@attestry/core/register";
+import { allows, type Change, partyField, type RecordState, type Rules } from "@attestry/core/register";
 import { tidyCell } from "@attestry/intake/feed";
-import { parseProtectedNames, type RecordNames, toProtectedName } from "@attestry/registers/internal/records";
+import {
+  listMoves,
+  parseProtectedNames,
+  type RecordNames,
+  toProtectedName,
+} from "@attestry/registers/internal/records";
 import type { FeedItem } from "../model/feed-target.ts";
 
 /** The kinds of entry that seal a record. They name nobody, so a row's text only says that the record has one. */
@@ -162,31 +164,15 @@ export function compareRecord(stored: StoredRecord, exported: OldRecord, mappedF
   };
 }
 
-const zero: Fraction = [0n, 1n];
-
-/** The moves that give each of the row's holders their share. If the shares do not add up to one, there are none. */
+/** The moves that give each of the row's holders their share. Undefined if the shares do not add up. */
 export function draftMoves(stored: StoredRecord, row: OldRecord, draft: ChangeDraft): Change[] | undefined {
-  const { record, names } = stored;
-  const { holders } = withStoredSpacing(stored, row);
-  const wanted = new Map(holders.map(({ name = "", share }) => [name, toFraction(share)]));
-  const givers: { holding: Holding; share: Fraction }[] = [];
-  const takers: typeof givers = [];
-  for (const { party, share } of record.holders) {
-    const name = names.nameOf(party) ?? "";
-    const surplus = subtractFractions(toFraction(share), wanted.get(name) ?? zero);
-    wanted.delete(name);
-    if (surplus[0] > 0n) givers.push({ holding: { party }, share: surplus });
-    if (surplus[0] < 0n) takers.push({ holding: { party }, share: subtractFractions(zero, surplus) });
-  }
-  for (const [name, share] of wanted) takers.push({ holding: { party: draft.hashValue(partyField, name) }, share });
-  const moves: Change[] = [];
-  for (const giver of givers)
-    for (const taker of takers) {
-      const share = compareFractions(giver.share, taker.share) < 0 ? giver.share : taker.share;
-      if (share[0] === 0n) continue;
-      moves.push({ verb: "move", from: giver.holding, to: taker.holding, share: toShare(share) });
-      giver.share = subtractFractions(giver.share, share);
-      taker.share = subtractFractions(taker.share, share);
-    }
-  return [...givers, ...takers].every(({ share }) => share[0] === 0n) ? moves : undefined;
+  const current = stored.record.holders.map(({ party, share }) => ({ party, share }));
+  const shares = new Map(withStoredSpacing(stored, row).holders.map(({ name = "", share }) => [name, share]));
+  const wanted = Array.from(shares, ([name, share]) => {
+    const holder = current.find(({ party }) => (stored.names.nameOf(party) ?? "") === name);
+    return { party: holder?.party ?? draft.hashValue(partyField, name), share };
+  });
+
+  const total = sumShares(current.map(({ share }) => share));
+  return compareFractions(total, sumShares([...shares.values()])) === 0 ? listMoves(current, wanted) : undefined;
 }

@@ -36,7 +36,6 @@ export const defaultStateOf = ({ steps }: Rules): string =>
 const unfitError = (problem: string): AttestryError =>
   new AttestryError("MALFORMED_REQUEST", `The mapping does not fit the register: ${problem}.`);
 
-/** The kinds of entry that an import may add. */
 function listImportedKinds({ entries, steps }: Rules): string[] {
   const { change = [] } = steps[importStepName] ?? {};
   return Object.keys(entries).filter((kind) => change.includes("add") || change.includes(`add ${kind}`));

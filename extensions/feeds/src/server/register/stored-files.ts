@@ -20,12 +20,10 @@ import type { ExportFile, FeedItem, FeedTarget, ItemToWrite, StoreResult } from 
 import { papersOf, parseStoredFiles, type StoredFiles } from "../model/stored-papers.ts";
 import { feedPrincipal } from "../store/feed-store.ts";
 
-/** The claims of the item's record on its stored files. */
 export function claimsOf(register: string, item: ItemToWrite): NewClaim[] {
   return papersOf(register, item).map((paper) => ({ paper, register, number: item.record.number }));
 }
 
-/** The id of the message around a fed document, and its subject in the vault. */
 export async function readDocumentIds(
   context: ReadContext,
   register: string,

@@ -2,15 +2,12 @@
 
 import { badRowCodes, tableFaultCodes } from "@attestry/intake/feed";
 import { defineResource } from "@attestry/platform/internal/http";
-import { ledgerWaitSchema, optionalFlag, optionalText, strict } from "@attestry/registers/internal/routes";
-import type { TInteger } from "typebox";
-import { Type } from "typebox";
+import { ledgerWaitSchema, optionalFlag, optionalText, strict, timeSchema } from "@attestry/registers/internal/routes";
+import { type TInteger, Type } from "typebox";
 import { unreadCodes } from "../sources/export-source.ts";
-import { progressSchema } from "./progress-schema.ts";
 
 const countSchema = Type.Integer({ minimum: 0 });
 const count = (description: string): TInteger => Type.With(countSchema, { description });
-const timeSchema = Type.String({ description: "ISO 8601" });
 const nameSchema = Type.String({
   pattern: "^[a-z0-9]+([- ][a-z0-9]+)*$",
   maxLength: 64,
@@ -212,6 +209,15 @@ export const alarmSchema = defineResource("FeedAlarm", "A difference that a pers
     }),
   ),
   decided: Type.Optional(Type.Object({ who: Type.String(), reason: Type.String(), time: timeSchema })),
+});
+
+const progressSchema = defineResource("FeedProgress", "How far a notary is with a feed's export", {
+  phase: Type.Enum(["reading", "taking", "finishing"], {
+    description: "It reads the export, then takes the new records, and last makes corrections and raises alarms",
+  }),
+  done: count("How many records it has read, or taken"),
+  total: Type.Optional(count("While `taking`: the records that may need a change")),
+  secondsLeft: Type.Optional(count("An estimate for `taking` the rest. Absent while it is not known")),
 });
 
 export const feedSchema = defineResource("FeedState", "A feed", {

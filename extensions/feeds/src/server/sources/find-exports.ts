@@ -50,7 +50,6 @@ export interface FoundExports {
   readonly changedAtMs: number;
 }
 
-/** Says which of the mapping's tables, or its last file, an export lacks. */
 export function findMissingFile(mapping: FeedMapping, name: string, paths: readonly string[]): Waiting | undefined {
   const files = findTableFiles(mapping, paths);
   const table = mapping.tables.find(({ isOptional }, index) => !isOptional && files[index]?.length === 0);

@@ -36,13 +36,11 @@ const listPatterns = ({ tables, doneFile }: FeedMapping): string[] => [
   ...(doneFile === undefined ? [] : [doneFile]),
 ];
 
-/** Returns a test of whether a path is a table, or the last file. */
 export function createMappedMatcher(mapping: FeedMapping): (path: string) => boolean {
   const matchers = listPatterns(mapping).map(createFileMatcher);
   return (path) => matchers.some((isMatch) => isMatch(path));
 }
 
-/** How many levels of folders the tables may lie in. */
 export const countTableLevels = (mapping: FeedMapping): number =>
   Math.max(...listPatterns(mapping).map((pattern) => pattern.split(/[/\\]/).length));
 

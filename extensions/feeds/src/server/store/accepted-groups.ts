@@ -8,7 +8,6 @@ type Past = Pick<FeedPast, "nights" | "alarms">;
 export const listAwaitedGroups = (past: Past): StoredAlarm[] =>
   past.alarms.filter((alarm) => alarm.state === "accepted" && countMembers(alarm, past) > 0);
 
-/** A night's `lastDecidedSize`. */
 export const findLastDecidedSize = (past: Past): number =>
   Math.max(0, ...listAwaitedGroups(past).map(({ decidedSize = 0 }) => decidedSize));
 

@@ -17,7 +17,7 @@ function createFacts(alarms: Partial<StoredAlarm>[], details?: Partial<AlarmDeta
     },
     readAlarmDetails: async () => details as AlarmDetails | undefined,
     listNights: async () => [],
-    readMembers: async (_, page) => [[["1", "a"] as const], [["2", "b"] as const]][page],
+    readListPage: async <T>(_: string, page: number) => [[["1", "a"]], [["2", "b"]]][page] as T[] | undefined,
     loadHasher: async () => hashText,
     findDefinition: async () => undefined,
   });

@@ -13,7 +13,7 @@ type FactStore = Pick<
   FeedStore,
   | "listAlarms"
   | "listNights"
-  | "readMembers"
+  | "readListPage"
   | "countAlarmChanges"
   | "readAlarmDetails"
   | "loadHasher"

@@ -79,7 +79,7 @@ export interface StoredNight extends FeedNight {
   readonly refusals?: RefusalSummary | undefined;
   /** The hash of the cache that it has left. */
   readonly cache?: string;
-  /** How many pages of numbers `readFound` has for it. */
+  /** How many pages list the imported records that its export was the first to cover. */
   readonly foundPages?: number | undefined;
   /** By alarm, for the groups whose lists it has shortened: how many records are left. */
   readonly memberCounts?: Readonly<Record<string, number>> | undefined;
@@ -131,13 +131,6 @@ export const listSampleIds = ({
 /** A record of a group, with a keyed hash of its difference. */
 export type GroupMember = readonly [number: string, difference: string];
 
-/** Names a list of a group's members. */
-export interface MemberList {
-  readonly alarm: string;
-  /** The night that has shortened it. Undefined for the list with which the alarm was raised. */
-  readonly night?: string | undefined;
-}
-
 export interface AlarmDetails {
   /** Undefined for an alarm that stands for many records. */
   readonly number?: string | undefined;
@@ -169,14 +162,8 @@ export interface FeedStore {
   /** Compares the stored row with the log. Call it for each night that is shown. */
   checkNight(id: string): Promise<void>;
   putNight(feed: string, night: StoredNight, lines?: readonly FeedLine[]): Promise<void>;
-  /** The numbers of imported records that this night's export was the first to cover. Undefined if they are lost. */
-  readFound(night: string, page: number): Promise<string[] | undefined>;
-  putFound(night: string, page: number, numbers: readonly string[]): Promise<void>;
-  /** Undefined if the page is lost. */
-  readMembers(list: MemberList, page: number): Promise<GroupMember[] | undefined>;
-  putMembers(list: MemberList, page: number, members: readonly GroupMember[]): Promise<void>;
   readLines(night: string): Promise<FeedLine[] | undefined>;
-  /** A page of a list of refusals or held rows. Undefined if it is lost. */
+  /** A page of an encrypted list, such as a group's members. Undefined if it is lost. */
   readListPage<T>(list: string, page: number): Promise<T[] | undefined>;
   putListPage(list: string, page: number, items: readonly unknown[]): Promise<void>;
   /** Does nothing if the page has been removed. */
@@ -222,10 +209,7 @@ export const feedPrincipal: Principal = createLocalPrincipal("notary (feeds)");
 
 export const sampleSize = 5;
 
-const foundIdOf = (night: string, page: number): string => hash("sha256", `found ${night} ${page}`).slice(0, 32);
-const listPageIdOf = (list: string, page: number): string => hash("sha256", `list ${list} ${page}`).slice(0, 32);
-const membersIdOf = ({ alarm, night = "" }: MemberList, page: number): string =>
-  hash("sha256", `members ${alarm} ${night} ${page}`).slice(0, 32);
+const listPageIdOf = (list: string, page: number): string => hash("sha256", `${list} ${page}`).slice(0, 32);
 
 export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStoreDeps): FeedStore {
   const feeds = createDerivedStore(feedRows, access.sources);
@@ -305,10 +289,6 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       if (state === "running") await perform(feedPrincipal, "feed-night-started", { feed, night: id }, prepare);
       else await perform(feedPrincipal, "feed-night-ended", { feed, night: id, state, ...counts }, prepare);
     },
-    readFound: (night, page) => readDetails(foundIdOf(night, page)),
-    putFound: (night, page, numbers) => putDetails(foundIdOf(night, page), numbers),
-    readMembers: (list, page) => readDetails(membersIdOf(list, page)),
-    putMembers: (list, page, members) => putDetails(membersIdOf(list, page), members),
     readLines: readDetails,
     readListPage: (list, page) => readDetails(listPageIdOf(list, page)),
     putListPage: (list, page, items) => putDetails(listPageIdOf(list, page), items),

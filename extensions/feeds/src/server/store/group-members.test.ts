@@ -24,9 +24,13 @@ testCases(
   "a group's list",
   async (pageCount: number) =>
     (
-      await readMembers({ readMembers: async (_list, page) => (page < pageCount ? [["B-1", ""]] : undefined) }, group, {
-        nights: [],
-      })
+      await readMembers(
+        { readListPage: async <T>(_list: string, page: number) => (page < pageCount ? [["B-1", ""] as T] : undefined) },
+        group,
+        {
+          nights: [],
+        },
+      )
     )?.length,
   { "is read from all its pages": [2, 2], "is lost, and not shorter, without one of them": [1, undefined] },
 );

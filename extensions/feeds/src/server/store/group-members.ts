@@ -7,6 +7,9 @@ import type { FeedStore, GroupMember, StoredAlarm, StoredNight } from "./feed-st
 
 type Nights = Pick<FeedPast, "nights">;
 
+/** @param night the night that has shortened the list, if any */
+export const memberListOf = (alarm: string, night = ""): string => `members ${alarm} ${night}`;
+
 const findShorteningNight = ({ id }: StoredAlarm, { nights }: Nights): StoredNight | undefined =>
   nights.findLast(({ memberCounts }) => memberCounts?.[id] !== undefined);
 
@@ -21,21 +24,20 @@ export function putsUnderReview({ state, kind, isWithdrawal = false }: StoredAla
   return state === "accepted" ? isWithdrawal || kind !== "changed" : state === "open" && isWithdrawal;
 }
 
-/** How many records the group keeps under review. */
 export const countReviewed = (group: StoredAlarm, past: Nights): number =>
   putsUnderReview(group) ? countMembers(group, past) : 0;
 
 /** Undefined if the list is lost. */
 export async function readMembers(
-  store: Pick<FeedStore, "readMembers">,
+  store: Pick<FeedStore, "readListPage">,
   group: StoredAlarm,
   past: Nights,
 ): Promise<GroupMember[] | undefined> {
-  const list = { alarm: group.id, night: findShorteningNight(group, past)?.id };
+  const list = memberListOf(group.id, findShorteningNight(group, past)?.id);
   const count = countMembers(group, past);
   const members: GroupMember[] = [];
   for (let page = 0; members.length < count; page++) {
-    const next = await store.readMembers(list, page);
+    const next = await store.readListPage<GroupMember>(list, page);
     if (next === undefined) return undefined;
     members.push(...next);
   }

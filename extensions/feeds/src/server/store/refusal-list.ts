@@ -3,6 +3,7 @@
  * records, so they are stored encrypted, and each is deleted once another has replaced it.
  */
 import type { FeedLine, FeedOpenRefusal } from "@attestry/core/client";
+import { inChunks } from "@attestry/platform/internal/system";
 import type { FeedItem } from "../model/feed-target.ts";
 import { type Unread, unreadCodes } from "../sources/export-source.ts";
 import type { FeedStore, RefusalSummary, StoredNight, StoredPages } from "./feed-store.ts";
@@ -63,11 +64,18 @@ export function versionOfRefusals(nights: readonly StoredNight[]): string {
   return night?.refusals?.entries?.id ?? night?.id ?? "";
 }
 
+/** Returns the number of pages. */
+export async function putList(store: FeedStore, list: string, items: readonly unknown[]): Promise<number> {
+  let page = 0;
+  for await (const chunk of inChunks(items, pageSize)) await store.putListPage(list, page++, chunk);
+  return page;
+}
+
 /** Undefined if a page is lost. */
 async function readPages<T>(store: FeedStore, pages: StoredPages | undefined): Promise<T[] | undefined> {
   const items: T[] = [];
   for (let page = 0; pages !== undefined && page < pages.count; page++) {
-    const next = await store.readListPage<T>(pages.id, page);
+    const next = await store.readListPage<T>(`list ${pages.id}`, page);
     if (next === undefined) return undefined;
     items.push(...next);
   }
@@ -126,7 +134,7 @@ export function listUnmerged(entries: readonly RefusalEntry[], nights: readonly 
 /** The first folders and archives among the open entries. */
 export async function listUnread(store: FeedStore, nights: readonly StoredNight[]): Promise<Omit<Unread, "size">[]> {
   const { hasUnread, entries } = findRefusalNight(nights)?.refusals ?? {};
-  const first = hasUnread && entries ? await store.readListPage<RefusalEntry>(entries.id, 0) : undefined;
+  const first = hasUnread && entries ? await store.readListPage<RefusalEntry>(`list ${entries.id}`, 0) : undefined;
   return (first ?? []).slice(0, maxNamedUnread).flatMap(({ problem, file: path = "", isDismissed }) => {
     const code = unreadCodes.find((known) => known === problem);
     return code === undefined || isDismissed ? [] : { path, code };
@@ -145,10 +153,7 @@ export async function saveRefusalList<Result>(
   async function putPages(items: readonly unknown[]): Promise<StoredPages | undefined> {
     if (items.length === 0) return undefined;
     const id = hashText(JSON.stringify([feed, items])).slice(0, 32);
-    const count = Math.ceil(items.length / pageSize);
-    for (let page = 0; page < count; page++)
-      await store.putListPage(id, page, items.slice(page * pageSize, (page + 1) * pageSize));
-    return { id, count };
+    return { id, count: await putList(store, `list ${id}`, items) };
   }
   const isOpenUnread = (entry: RefusalEntry): boolean => isUnread(entry) && !entry.isDismissed;
   const lists = {
@@ -171,7 +176,8 @@ export async function saveRefusalList<Result>(
 }
 
 async function removePages(store: FeedStore, lists: readonly StoredPages[] = []): Promise<void> {
-  for (const { id, count } of lists) for (let page = 0; page < count; page++) await store.removeListPage(id, page);
+  for (const { id, count } of lists)
+    for (let page = 0; page < count; page++) await store.removeListPage(`list ${id}`, page);
 }
 
 /** Deletes held rows at once, without waiting for a night. */
@@ -182,8 +188,8 @@ export async function pruneHeldRows(
 ): Promise<void> {
   const { heldRows } = findRefusalNight(await store.listNights(feed))?.refusals ?? {};
   for (let page = 0; heldRows !== undefined && page < heldRows.count; page++) {
-    const rows = (await store.readListPage<HeldRow>(heldRows.id, page)) ?? [];
+    const rows = (await store.readListPage<HeldRow>(`list ${heldRows.id}`, page)) ?? [];
     const kept = await keep(rows);
-    if (kept.length < rows.length) await store.updateListPage(heldRows.id, page, kept);
+    if (kept.length < rows.length) await store.updateListPage(`list ${heldRows.id}`, page, kept);
   }
 }

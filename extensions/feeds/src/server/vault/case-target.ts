@@ -5,7 +5,7 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { dayFormatOf } from "@attestry/intake/feed";
 import { can, labelOf } from "@attestry/notary/internal/access";
 import { type AccessControl, listLoggedPeople } from "@attestry/notary/internal/access-store";
-import { yieldToRequests } from "@attestry/platform/internal/system";
+import { inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Actor, Vault } from "@attestry/vault/internal/vault";
 import type { FeedItem, FeedTarget, ItemToWrite, StoreResult } from "../model/feed-target.ts";
 import { type FeedStore, feedPrincipal } from "../store/feed-store.ts";
@@ -150,10 +150,8 @@ export function createCaseTarget(feed: string, deps: CaseTargetDeps): FeedTarget
     },
     async add(items) {
       const refusals: (FeedRefusal | undefined)[] = [];
-      for (let start = 0; start < items.length; start += groupSize) {
-        const writes = items
-          .slice(start, start + groupSize)
-          .map((item) => write(item, undefined, takingActor, "added"));
+      for await (const group of inChunks(items, groupSize)) {
+        const writes = group.map((item) => write(item, undefined, takingActor, "added"));
         // All are awaited first, so that none still runs when the night has ended with another's error.
         await Promise.allSettled(writes); // harmless: awaited elsewhere
         refusals.push(...(await Promise.all(writes)));

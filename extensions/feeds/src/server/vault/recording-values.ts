@@ -12,7 +12,6 @@ export type RecordingField = (typeof recordingFields)[number];
 /** `recorded` is in ISO 8601, in UTC. */
 export type RecordingValues = Readonly<Partial<Record<RecordingField, string>>>;
 
-/** How an export writes its times. */
 export interface TimeFormat {
   readonly dayFormat: DayFormat;
   /** For a time that names no zone. */

@@ -42,23 +42,18 @@ export const listMainFirst = (files: readonly ExportFile[]): ExportFile[] => [
   ...new Set([...listMainFiles(files), ...files]),
 ];
 
-/** Whether the vault had one of these recordings, however it came there, and has erased every copy. */
-export async function hasErasedContent(vault: Vault, files: readonly ExportFile[]): Promise<boolean> {
-  for (const { sha256 } of listMainFiles(files)) {
-    const object = await vault.readObject(sha256).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-    if (object?.state === "erased") return true;
-  }
-  return false;
-}
+const listStates = (vault: Vault, files: readonly ExportFile[]) =>
+  Array.fromAsync(
+    files,
+    async ({ sha256 }) => (await vault.readObject(sha256).catch(fallbackIf(hasCode("NOT_FOUND"), undefined)))?.state,
+  );
 
-/** Whether the vault has each of these files, unerased. */
-export async function hasAllContent(vault: Vault, files: readonly ExportFile[]): Promise<boolean> {
-  for (const { sha256 } of files) {
-    const object = await vault.readObject(sha256).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-    if (object?.state !== "whole") return false;
-  }
-  return true;
-}
+/** Whether the vault had one of these recordings, however it came there, and has erased every copy. */
+export const hasErasedContent = async (vault: Vault, files: readonly ExportFile[]): Promise<boolean> =>
+  (await listStates(vault, listMainFiles(files))).includes("erased");
+
+export const hasAllContent = async (vault: Vault, files: readonly ExportFile[]): Promise<boolean> =>
+  (await listStates(vault, files)).every((state) => state === "whole");
 
 /**
  * Returns the files' objects, a main file first. Repeated, it returns the same ones, even if they are erased by then.
