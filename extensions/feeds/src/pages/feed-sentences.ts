@@ -15,12 +15,12 @@ export function describeProblems(
   feed: FeedState,
   formatTime: (time: string) => string,
 ): string[] {
-  const { overdueSince, waiting, lastNight, awaitedRecords, unread = [] } = feed;
+  const { overdueSince, waiting, rejectedRecords, awaitedRecords, unread = [] } = feed;
   return [
     overdueSince !== undefined && conditions.overdue(formatTime(overdueSince)),
     waiting !== undefined && conditions.waiting[waiting.code](waiting.name, waiting.file ?? ""),
     ...unread.map(({ path, code, isListed }) => !isListed && `${path}: ${refusal.problems[code]}`),
     awaitedRecords !== undefined && conditions.awaited(awaitedRecords),
-    Boolean(lastNight?.counts.rejected) && conditions.differs,
+    rejectedRecords !== undefined && conditions.differs,
   ].filter((text) => text !== false);
 }

@@ -28,7 +28,7 @@ function describeState({ states, refusal }: FeedWords, feed: FeedState): string 
   if (openRefusals !== undefined) return refusal.state(openRefusals);
   if (unread !== undefined) return refusal.unreadState;
   if (lastNight === undefined) return states.awaitingFirst;
-  if (lastNight.counts.rejected > 0) return states.differs;
+  if (feed.rejectedRecords) return states.differs;
   if (waiting !== undefined) return refusal.waitingState;
   return lastNight.state === "running" ? states.running : states.working;
 }

@@ -22,7 +22,7 @@ testCases(
     "after a failure": [{ waiting: { code: "failed" } }, ["failed"]],
     "without a recent export": [{ overdueSince: "2026-01-01" }, ["overdue"]],
     "after an unreadable one": [{ lastNight: { state: "unreadable", counts: {} } }, ["unreadable"]],
-    "while a rejected difference lasts": [{ lastNight: { counts: { rejected: 1 } } }, ["differs"]],
+    "while a rejected difference lasts": [{ rejectedRecords: 1 }, ["differs"]],
   },
 );
 

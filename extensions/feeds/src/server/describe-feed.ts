@@ -4,6 +4,7 @@ import { judgeRecency } from "@attestry/platform/internal/system";
 import { defaultOverdueHours, type FeedDefinition, toSettings } from "./model/feed-definition.ts";
 import type { FeedTarget } from "./model/feed-target.ts";
 import { listAwaitedGroups } from "./store/accepted-groups.ts";
+import { type FeedPast, readFeedPast } from "./store/feed-past.ts";
 import type { FeedStore, StoredFeed, StoredNight } from "./store/feed-store.ts";
 import { countMembers } from "./store/group-members.ts";
 import { countOpenRefusals } from "./store/refusal-list.ts";
@@ -32,6 +33,16 @@ export async function findApproved(
   return undefined;
 }
 
+/** The last night's rejected rows, and those that were rejected since and that no export has put right. */
+function countRejected(past: FeedPast): number {
+  const { counts, startSize = 0 } = past.nights.at(-1) ?? {};
+  return past.alarms
+    .filter(
+      ({ id, state, decidedSize = 0 }) => state === "rejected" && decidedSize >= startSize && !past.goneIds.has(id),
+    )
+    .reduce((sum, alarm) => sum + (alarm.hasMembers ? countMembers(alarm, past) : 1), counts?.rejected ?? 0);
+}
+
 /** @param now whole seconds of Unix time */
 export async function describeFeed(
   feed: StoredFeed,
@@ -43,7 +54,8 @@ export async function describeFeed(
   const approved = await findApproved(feed, target);
   const proposed = definitions.at(-1) === approved ? undefined : definitions.at(-1);
   const { proposal, ledgerWait } = (proposed && (await target.readApproval(proposed))) ?? {};
-  const nights = await store.listNights(name);
+  const past = await readFeedPast(store, name);
+  const { nights, alarms } = past;
   const lastNight = nights.at(-1);
   if (lastNight !== undefined) await store.checkNight(lastNight.id);
   // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
@@ -57,11 +69,8 @@ export async function describeFeed(
     maxAgeSeconds: approved && (approved.overdueHours ?? defaultOverdueHours) * 3600,
   };
   const isOverdue = judgeRecency(lastSuccess, now) === "overdue";
-  const alarms = await store.listAlarms(name);
-  const awaitedRecords = listAwaitedGroups({ nights, alarms }).reduce(
-    (sum, group) => sum + countMembers(group, { nights }),
-    0,
-  );
+  const awaitedRecords = listAwaitedGroups(past).reduce((sum, group) => sum + countMembers(group, past), 0);
+  const rejectedRecords = countRejected(past);
   const openRefusals = countOpenRefusals(nights);
   return {
     name,
@@ -74,5 +83,6 @@ export async function describeFeed(
     ...(isOverdue && { overdueSince: takenAt ?? proposedAt }),
     openAlarms: alarms.filter(({ state }) => state === "open").length,
     ...(awaitedRecords > 0 && { awaitedRecords }),
+    ...(rejectedRecords > 0 && { rejectedRecords }),
   };
 }

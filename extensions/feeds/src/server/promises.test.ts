@@ -17,6 +17,7 @@ import {
   tamperInPlace,
   tamperings,
   tamperWithMany,
+  tamperWithSeveral,
   undoTampering,
 } from "../../test-kit/server/promises/events.ts";
 import { checkFeedPromises, openWorld, useFakeClock, type World } from "../../test-kit/server/promises/world.ts";
@@ -61,6 +62,7 @@ const events = [
     tamperInPlace(world, record, isDeletion),
   ),
   event(1, { tampering }, (world, { tampering }) => tamperWithMany(world, tampering)),
+  event(1, { tampering }, (world, { tampering }) => tamperWithSeveral(world, tampering)),
   event(3, {}, (world) => decide(world, "accepted")),
   event(2, {}, (world) => decide(world, "rejected")),
   event(2, {}, undoTampering),
@@ -96,6 +98,7 @@ const stories: Record<string, [Partial<Setup>, ...((world: World) => Promise<unk
   "a deleted video raises an alarm, which can be accepted": [{ kind: "videos" }, deleteFile, accept, clearFlags],
   "so does a deleted birth certificate": [{ kind: "births", isSent: true }, deleteFile, accept, correctNewest],
   "so do most deleted images, as one alarm": [{}, (world) => tamperWithMany(world, "delete the file"), accept],
+  "and so do six of them": [{}, (world) => tamperWithSeveral(world, "delete the file"), accept, correctNewest],
   "an earlier archive does not hide a deleted image": [{ scope: "changes", layout: "dated zip" }, deleteFile],
   "a flag excuses one change": [{ kind: "births" }, correctNewest, correctNewest],
   "and another once it has been cleared": [

@@ -1130,6 +1130,8 @@ export interface FeedState {
     /** It is among the open refusals, where it can be dismissed */
     readonly isListed: boolean;
   }[];
+  /** The records whose rejected changes are still exported */
+  readonly rejectedRecords?: number;
   /** The records of accepted groups that wait for an export that has them */
   readonly awaitedRecords?: number;
   /** An export that is not complete, as this notary has last seen it */

@@ -39,7 +39,7 @@ export function listConditions(feed: FeedState): ConditionFacts[] {
   if (feed.waiting?.code === "failed") conditions.push({ condition: "failed" });
   if (overdueSince !== undefined) conditions.push({ condition: "overdue", time: overdueSince });
   if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
-  if (lastNight?.counts.rejected) conditions.push({ condition: "differs", count: lastNight.counts.rejected });
+  if (feed.rejectedRecords) conditions.push({ condition: "differs", count: feed.rejectedRecords });
   if (conditions.length === 0) conditions.push({ condition: lastNight === undefined ? "untried" : "working" });
   // A notice tells of a feed's last problem, which a question must not displace.
   if (isUnanswered(settings)) conditions.unshift({ condition: "unanswered" });

@@ -1,4 +1,4 @@
-/** The last part of a night: raises an alarm for each new difference, or a group if there are too many to look at. */
+/** The last part of a night: raises an alarm for each new difference, or one for a group of them. */
 import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { isWithheld } from "../model/feed-target.ts";
@@ -179,12 +179,14 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     );
   }
 
-  /** Among too many, the rows that differ alike get a group of their own, so that no other difference passes with them. */
+  /** The rows that differ alike get a group of their own, so that no other difference passes with them. */
   async function raiseNew(facts: GroupFacts): Promise<void> {
     const list = listNameOf(facts);
-    const patterns = areTooMany(listRows(list)) ? listCommonPatterns(listRows(list)) : [];
+    const patterns = listCommonPatterns(listRows(list));
+    // Only very many differences point to a damaged export. Fewer put their records under review.
+    const isWithdrawal = facts.isWithdrawal || !areTooMany(listRows(list));
     for (const pattern of patterns)
-      await raiseGroup({ ...facts, pattern: hashText(pattern) }, () =>
+      await raiseGroup({ ...facts, isWithdrawal, pattern: hashText(pattern) }, () =>
         listRows(list).filter((row) => findPattern(row) === pattern),
       );
     const listOthers = () => listRows(list).filter((row) => !patterns.includes(findPattern(row) ?? ""));

@@ -268,6 +268,7 @@ export const feedSchema = defineResource("FeedState", "A feed", {
       { description: "The first folders and archives whose files the feed does not see" },
     ),
   ),
+  rejectedRecords: Type.Optional(count("The records whose rejected changes are still exported")),
   awaitedRecords: Type.Optional(count("The records of accepted groups that wait for an export that has them")),
   waiting: Type.Optional(
     Type.Object(

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pick } from "../../../../../packages/core/test-kit/promises.ts";
+import { hasProblem } from "../../../src/server/model/feed-conditions.ts";
 import { pathOfFile, recordKinds } from "./agency.ts";
 import { addRows, changeRow, deliver, listOpenAlarms, passDay, passNight, type World } from "./world.ts";
 
@@ -101,6 +102,20 @@ export async function tamperWithMany(world: World, tampering: Tampering): Outcom
   return `${tampering} of all records but one`;
 }
 
+/** Too few to look like a damaged export. */
+export async function tamperWithSeveral(world: World, tampering: Tampering): Outcome {
+  if (world.suspects.size > 0 || !isPossible(world, tampering) || tampering.startsWith("forge")) return undefined;
+  addRows(world, Math.max(0, 26 - listIntact(world).length));
+  await passNight(world);
+
+  for (const number of listIntact(world).slice(-6)) tamperWith(world, number, tampering);
+  await passNight(world);
+  const alarms = await listOpenAlarms(world);
+  assert.equal(alarms.length, 1, `One incident (${tampering}) raises one alarm.`);
+  assert.equal(alarms[0]?.reviewCount, 6, "Its records are under review.");
+  return `${tampering} of six records`;
+}
+
 export async function decide(world: World, state: "accepted" | "rejected"): Outcome {
   const { agency, officer, feed, genuine, suspects } = world;
   const alarms = await listOpenAlarms(world);
@@ -116,6 +131,8 @@ export async function decide(world: World, state: "accepted" | "rejected"): Outc
     else if (suspects.delete(number) && row !== undefined) genuine.set(number, row);
     else genuine.delete(number);
   }
+  if (state === "rejected" && numbers.length > 0)
+    assert.ok(hasProblem(await officer.get(feed)), "The status is green, although a rejected change is not undone.");
 
   // A group is carried out by an export that has its records.
   if (state === "accepted" && alarms.some(({ count }) => count)) exportAgain(world, numbers);
