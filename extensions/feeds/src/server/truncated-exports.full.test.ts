@@ -51,3 +51,17 @@ test("a truncated export", async (t) => {
     assert.deepEqual(await listPublicImages(), ["1", "2", "5", "6", "7", "9"]);
   });
 });
+
+test("six rows that stay away after a truncated export belong only to their new group", async (t) => {
+  const { registrar, send, decideAll } = await startRecorder(t);
+  await send(rowsOf(26));
+  await send(rowsOf(2));
+  await send(rowsOf(20));
+  assert.partialDeepStrictEqual(await registrar.listAlarms(register), [
+    { count: 6, reviewCount: 6 },
+    { count: 24, remainingCount: 0 },
+  ]);
+
+  await decideAll("rejected");
+  assert.equal((await registrar.get(register)).rejectedRecords, 6);
+});

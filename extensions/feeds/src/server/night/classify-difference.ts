@@ -2,7 +2,7 @@
 import type { Comparison, FeedItem } from "../model/feed-target.ts";
 import type { Candidate } from "./night-context.ts";
 
-/** A row that has vanished is not compared before it gets an alarm of its own. */
+/** A row that has vanished is not compared before its alarm is raised. */
 export interface DifferingRow extends Candidate {
   readonly comparison?: Extract<Comparison, { kind: "different" }>;
 }

@@ -67,17 +67,17 @@ export async function shortenGroups(
     const isUnfollowed = (number: string): boolean =>
       group.kind === "vanished" && definition.mapping.scope === "full" && scratch.readFingerprint(number) === undefined;
     const done = new Set(scratch.readAll(`done ${group.id}`));
-    // A night that was cut off may have written the member's files, or have moved it to a later group.
+    // A night that was cut off may have written the member's files.
     const isCarriedOut = ([number, difference]: GroupMember): boolean =>
       group.state === "accepted" &&
-      (done.has(number) ||
-        (difference !== "" &&
-          (scratch.readFingerprint(number) === difference.slice(1) || scratch.findGroupId(difference) !== group.id)));
+      (done.has(number) || (difference !== "" && scratch.readFingerprint(number) === difference.slice(1)));
+    const hasLaterGroup = ([, difference]: GroupMember): boolean =>
+      difference !== "" && scratch.findGroupId(difference) !== group.id;
     const isLeft = ([number]: GroupMember): boolean =>
       !(differsNoMore(context, run, group, number) || isSettled(number) || isUnfollowed(number));
     const remaining: GroupMember[] = [];
     for await (const page of inChunks(members ?? (await listPossibleMembers(context)), pageSize))
-      remaining.push(...page.filter((member) => isLeft(member) && !isCarriedOut(member)));
+      remaining.push(...page.filter((member) => isLeft(member) && !isCarriedOut(member) && !hasLaterGroup(member)));
     if (remaining.length === members?.length) continue;
     await putList(store, memberListOf(group.id, run.night.id), remaining);
     counts[group.id] = remaining.length;

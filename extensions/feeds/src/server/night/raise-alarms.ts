@@ -134,6 +134,7 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     if (group === undefined) await deps.notify(facts.kind, members.length);
     const id = group?.id ?? idOf(difference);
     await putList(store, memberListOf(id), members);
+    for (const [, memberDifference] of members) scratch.addMember(memberDifference, id);
     const sampleIds = listSampleIds({ id, count: members.length, hasMembers: true });
     for (const [index, candidate] of (await compareRows(drawSample(listMembers()))).entries())
       await store.putAlarmDetails(sampleIds[index] as string, await describe(candidate));
@@ -182,14 +183,19 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
   /** The rows that differ alike get a group of their own, so that no other difference passes with them. */
   async function raiseNew(facts: GroupFacts): Promise<void> {
     const list = listNameOf(facts);
-    const patterns = listCommonPatterns(listRows(list));
     // Only very many differences point to a damaged export. Fewer put their records under review.
-    const isWithdrawal = facts.isWithdrawal || !areTooMany(listRows(list));
+    const isDamaged = areTooMany(listRows(list));
+    const isWithdrawal = facts.isWithdrawal || !isDamaged;
+    // Only a comparison shows that a vanished record was erased here, or cannot be removed.
+    const compared = isDamaged ? undefined : await compareRows([...listRows(list)]);
+    const listNew = (): IteratorObject<DifferingRow> => compared?.values() ?? listRows(list);
+
+    const patterns = listCommonPatterns(listNew());
     for (const pattern of patterns)
       await raiseGroup({ ...facts, isWithdrawal, pattern: hashText(pattern) }, () =>
-        listRows(list).filter((row) => findPattern(row) === pattern),
+        listNew().filter((row) => findPattern(row) === pattern),
       );
-    const listOthers = () => listRows(list).filter((row) => !patterns.includes(findPattern(row) ?? ""));
+    const listOthers = () => listNew().filter((row) => !patterns.includes(findPattern(row) ?? ""));
     if (isAskedFor(facts.kind)) for (const row of listOthers()) scratch.push(`uncovered ${facts.kind}`, row);
     else if (areTooMany(listOthers())) await raiseGroup(facts, listOthers);
     else await raiseEach(facts.kind, [...listOthers()]);

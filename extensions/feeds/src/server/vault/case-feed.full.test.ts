@@ -271,3 +271,14 @@ test("what the vault guards holds against a feed", async (t) => {
     assert.deepEqual(countsOf(await deliver([...rows, { name: "last" }])), { added: 1, unchanged: 5 });
   });
 });
+
+test("six videos that were erased here may vanish from the export without an alarm", async (t) => {
+  const { custodian, vault, setUp, deliver } = await startDepartment(t);
+  const rows = Array.from({ length: 26 }, (_, index) => ({ name: `video ${index}` }));
+  await setUp();
+  await deliver(rows);
+
+  for (const { name } of rows.slice(0, 6)) await vault.erase(hashOf(name), "order 9", "expungement");
+  assert.deepEqual(countsOf(await deliver(rows.slice(6))), { unchanged: 20 });
+  assert.deepEqual(await custodian.listAlarms(feed), []);
+});
