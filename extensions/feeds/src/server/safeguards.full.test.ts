@@ -174,15 +174,9 @@ test("a feed of changes weighs its differences against all its records, without 
   await send([{ number: "999", image: "" }]);
   edit(join(server.data, "registers.db"), "DELETE FROM touched WHERE record = '200'");
   await send(documents.slice(0, 21).map((document) => ({ ...document, price: "2" })));
+  assert.equal((await registrar.listAlarms(register)).length, 21);
   await send(documents.slice(21, 43).map((document) => ({ ...document, price: "2" })));
-  // Only the second group is large enough to be taken for a damaged export, which puts no record under review.
-  assert.deepEqual(
-    (await registrar.listAlarms(register)).map(({ count, reviewCount }) => [count, reviewCount]),
-    [
-      [22, 0],
-      [21, 21],
-    ],
-  );
+  assert.equal((await registrar.listAlarms(register))[0]?.count, 22);
 });
 
 test("a correction reaches subscribers, and its mark cannot bring an earlier version back", async (t) => {

@@ -35,6 +35,8 @@ export function findPattern({ item, comparison }: DifferingRow): string | undefi
   return [...new Set(changes.map((change) => JSON.stringify(change)))].sort().join();
 }
 
+export const isDeletion = (pattern: string): boolean => pattern === "removed" || pattern === "file withheld";
+
 /** Fewer rows than this are quickly decided one by one. */
 const minGroupSize = 6;
 const maxGroups = 5;

@@ -14,7 +14,7 @@ import { putList } from "../store/refusal-list.ts";
 import { applyAccepted } from "./apply-accepted.ts";
 import { type ComparedCandidate, differenceOf, hasFileDifference } from "./apply-export.ts";
 import { type DifferingRow, isLoss, isTooMany, isTruncated, isWithdrawal } from "./classify-difference.ts";
-import { findPattern, listCommonPatterns } from "./difference-pattern.ts";
+import { findPattern, isDeletion, listCommonPatterns } from "./difference-pattern.ts";
 import { drawSample, toMember } from "./group-lists.ts";
 import { type MatchDeps, matchGroups, readRows } from "./match-groups.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
@@ -190,7 +190,8 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     const compared = isDamaged ? undefined : await compareRows([...listRows(list)]);
     const listNew = (): IteratorObject<DifferingRow> => compared?.values() ?? listRows(list);
 
-    const patterns = listCommonPatterns(listNew());
+    // Unless there are too many, a person must see each swapped file and each changed value.
+    const patterns = listCommonPatterns(listNew()).filter((pattern) => isDamaged || isDeletion(pattern));
     for (const pattern of patterns)
       await raiseGroup({ ...facts, isWithdrawal, pattern: hashText(pattern) }, () =>
         listNew().filter((row) => findPattern(row) === pattern),

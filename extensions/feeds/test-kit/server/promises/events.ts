@@ -104,15 +104,18 @@ export async function tamperWithMany(world: World, tampering: Tampering): Outcom
 
 /** Too few to look like a damaged export. */
 export async function tamperWithSeveral(world: World, tampering: Tampering): Outcome {
-  if (world.suspects.size > 0 || !isPossible(world, tampering) || tampering.startsWith("forge")) return undefined;
+  if (world.suspects.size > 0 || !isPossible(world, tampering)) return undefined;
   addRows(world, Math.max(0, 26 - listIntact(world).length));
   await passNight(world);
 
   for (const number of listIntact(world).slice(-6)) tamperWith(world, number, tampering);
   await passNight(world);
   const alarms = await listOpenAlarms(world);
-  assert.equal(alarms.length, 1, `One incident (${tampering}) raises one alarm.`);
-  assert.equal(alarms[0]?.reviewCount, 6, "Its records are under review.");
+  assert.deepEqual(
+    alarms.map(({ reviewCount }) => reviewCount),
+    tampering.startsWith("delete") ? [6] : Array(6).fill(undefined),
+    "Deletions share one alarm, and are under review. Each forgery gets a decision of its own.",
+  );
   return `${tampering} of six records`;
 }
 
