@@ -21,7 +21,7 @@ function nameOf(command: Command): string {
 
 /** Commands and groups that never contact a notary. Every other command must take --server and --data. */
 const withoutNotary = [
-  ...["demo", "init", "service", "up", "witness"], // these commands are servers, or set one up
+  ...["demo", "init", "ledger trial", "service", "up", "witness"], // these commands are servers, or set one up
   ...["audit", "backup", "join", "repair", "restore", "key new", "key import", "key list", "key replace"], // these commands open a data folder
   "grant", // opens only a database
   "completion",
