@@ -203,6 +203,22 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
     }
   }
 
+  function noteFlag({ record, isCorrection }: ExportedRecord): void {
+    if (isCorrection && canClearFlags) flagged.add(record.number);
+    else flagged.delete(record.number);
+  }
+
+  /** Returns whether the row is unchanged, and counts the signs that exports repeat or omit old files. */
+  function compareWithCache({ fingerprint, item }: Candidate, knownFingerprint: string | undefined): boolean {
+    if (knownFingerprint === fingerprint) {
+      hasRepeatedFile ||= item.files.length > 0;
+      return true;
+    }
+    if (knownFingerprint !== markImageless(fingerprint)) return false;
+    omittedCount += 1;
+    return !expectsFiles();
+  }
+
   async function readRows(found: ExportTables, tablesDigest: string): Promise<void> {
     const read = (path: string) => readChecked(source, found.tables.get(path) as SourceFile);
     const areNamesMissing = await lacksNames(context, found);
@@ -224,14 +240,10 @@ export async function surveyExport(context: NightContext, request: SurveyRequest
       if (knownFingerprint === undefined) unknownCount += 1;
       const candidate = result.isDeleted ? createRemoval(context, number, result.row) : await toCandidate(result);
       if (candidate === undefined) continue;
-      if (result.isCorrection && canClearFlags) flagged.add(number);
-      else flagged.delete(number);
 
-      const isSame = knownFingerprint === candidate.fingerprint;
-      const isStillOmitted = knownFingerprint === markImageless(candidate.fingerprint);
-      if (isSame && candidate.item.files.length > 0) hasRepeatedFile = true;
-      if (isStillOmitted) omittedCount += 1;
-      if (isFirst && (isSame || (isStillOmitted && !expectsFiles()))) tally.counts.unchanged += 1;
+      noteFlag(result);
+      const isUnchanged = compareWithCache(candidate, knownFingerprint);
+      if (isFirst && isUnchanged) tally.counts.unchanged += 1;
       else if (!areNamesMissing && !request.addsOnly) scratch.push("candidates", candidate);
       else if (unsorted.push(candidate) === comparedAtOnce) await sortByExistence(unsorted.splice(0), areNamesMissing);
     }
