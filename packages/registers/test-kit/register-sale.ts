@@ -1,9 +1,10 @@
 /** Sells an imported title over HTTP, for tests of registers that are on a ledger. */
 import { createECDH, createPrivateKey } from "node:crypto";
 import { setTimeout } from "node:timers/promises";
-import { encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";
+import { decodeHex, encodeBase64Url, encodeUtf8, sha256 } from "@attestry/core";
 import {
   type ApplicationState,
+  createNotaryClient,
   createRegisterClient,
   type RegisterClient,
   type RegisterRecord,
@@ -14,6 +15,7 @@ import {
   parseStep,
   partyOf,
   type RegisterParty,
+  rulesSubject,
   type Step,
   signApproval,
 } from "@attestry/core/register";
@@ -31,10 +33,14 @@ export function hasSale(steps: readonly ApprovedStep[]): boolean {
   return steps.some(({ step }) => parseStep(step).name === "transfer");
 }
 
-/** Polls until the register's rules name its ledger. */
+/** Polls until the register's rules name its ledger and are in the log. A notary serves first rules before it logs them. */
 export async function awaitLedger(url: string): Promise<void> {
   const client = createRegisterClient({ url });
   while (!(await client.rules("land")).text.includes('"ledger"')) await setTimeout(50);
+
+  const query = { digest: decodeHex((await client.rules("land")).hash), subject: rulesSubject("land") };
+  const notary = createNotaryClient({ url });
+  while ((await notary.find(query)).entries.length === 0) await setTimeout(50);
 }
 
 /** Returns the record once the notary has connected to the register's ledger. */
