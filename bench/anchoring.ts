@@ -42,12 +42,18 @@ export const benchAnchoring: Bench = async ({ folder, quick }) => {
     return [
       {
         name: "registration with anchoring on",
+        row: "register batches while anchoring",
         value: rate,
         unit: "/s",
-        limit: { name: "with anchoring off", value: rate / median(ratios) },
+        limit: { name: "without a ledger", value: rate / median(ratios) },
         target: { of: "ratio", atLeast: 0.97 },
       },
-      { name: "gas of one anchor", value: gas, unit: "gas" },
+      {
+        name: "gas of one anchor",
+        row: "an anchor, on a chain with the P-256 precompile (EIP-7951)",
+        value: gas,
+        unit: "gas",
+      },
       { name: "transactions per million thumbprints at full rate", value: transactionsPerMillion(rate), unit: "tx" },
       { name: "transactions per million thumbprints at 100/s", value: transactionsPerMillion(100), unit: "tx" },
       { name: "gas per million thumbprints at 100/s", value: gas * transactionsPerMillion(100), unit: "gas" },

@@ -101,9 +101,10 @@ async function measureRegistering(folder: string, pairs: number): Promise<Figure
   for (let pair = 0; pair < pairs; pair++) rates.push(await runPair(6000));
   return {
     name: "registration one by one, with the backup of changes",
+    row: "register one by one during continuous backup",
     value: median(rates.map(({ withBackup }) => withBackup)),
     unit: "per processor second",
-    limit: { name: "without", value: median(rates.map(({ without }) => without)) },
+    limit: { name: "without a backup", value: median(rates.map(({ without }) => without)) },
     target: { of: "ratio", atLeast: 0.85 },
   };
 }

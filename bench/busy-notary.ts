@@ -1,4 +1,4 @@
-/** A notary with a land register, and the requests whose waits the parts `busy` and `waits` measure. */
+/** A notary with a land register, and the requests whose waits the part `busy` measures. */
 import { readFileSync } from "node:fs";
 import { createRegisterClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
@@ -57,7 +57,6 @@ export async function withBusyNotary<T>(data: string, use: (bench: BusyNotary) =
 }
 
 export interface WaitMeter {
-  readonly idleFigures: readonly Figure[];
   /** The 99th percentile of each kind of request until the work ends, compared with that of the idle notary. */
   measureDuring(workName: string, work: Promise<unknown>): Promise<Figure[]>;
 }
@@ -88,11 +87,10 @@ export async function createWaitMeter({ request }: BusyNotary, count: number, id
   await measure("", pause(idleMs)); // warm-up; meanwhile the notary saves its map
   const idleFigures = await measure("when idle", pause(idleMs));
   return {
-    idleFigures,
     measureDuring: async (workName, work) =>
       (await measure(`during ${workName}`, work)).map((figure, index) => ({
         ...figure,
-        limit: { name: "idle", value: idleFigures[index]?.value ?? 0 },
+        limit: { name: "an idle server", value: idleFigures[index]?.value ?? 0 },
         target: { of: "ratio", atMost: 5 },
       })),
   };

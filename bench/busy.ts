@@ -13,7 +13,7 @@ import { pause } from "@attestry/core/retry";
 import { ffmpeg } from "../packages/agent/test-kit/videos.ts";
 import { type BusyNotary, createWaitMeter, withBusyNotary } from "./busy-notary.ts";
 import { storeExhibit } from "./exhibits.ts";
-import type { Bench, Figure } from "./figure.ts";
+import { type Bench, type Figure, formatFigure } from "./figure.ts";
 import { measureCommand } from "./measure-command.ts";
 import { childPidsOf } from "./notary-process.ts";
 
@@ -26,15 +26,18 @@ export const benchBusy: Bench = async ({ folder, quick }) => {
   await withBusyNotary(data, (bench) => bench.importTitles(count));
   const smallCost = await measureCommand(["audit", "--data", smallData]);
   const largeCost = await measureCommand(["audit", "--data", data]);
-  const baselineName = "a tenth of them";
+  const baselineName = "a tenth of the records";
   return [
-    ratioFigure(
-      `audit of ${count} records, time`,
-      largeCost.time,
-      "s",
-      { name: baselineName, value: smallCost.time },
-      12,
-    ),
+    {
+      ...ratioFigure(
+        `audit of ${count} records, time`,
+        largeCost.time,
+        "s",
+        { name: baselineName, value: smallCost.time },
+        12,
+      ),
+      row: `audit a register of ${formatFigure(count)} records`,
+    },
     ratioFigure("its memory", largeCost.peakMegabytes, "MB", { name: baselineName, value: smallCost.peakMegabytes }),
     ...(await withBusyNotary(data, (bench) => measureWaits(bench, count))),
   ];
@@ -57,8 +60,11 @@ async function measureWaits(bench: BusyNotary, count: number): Promise<Figure[]>
   }
   const render = await prepareRendering(bench);
   const meter = await createWaitMeter(bench, count, 15_000);
+  const duringAudit = await meter.measureDuring("an audit", run("/v1/audit"));
   return [
-    ...(await meter.measureDuring("an audit", run("/v1/audit"))),
+    ...duringAudit.map((figure, index) =>
+      index === 0 ? { ...figure, row: "open a record during an audit (p99)" } : figure,
+    ),
     ...(await meter.measureDuring("a backup", run("/v1/backups"))),
     ...(await meter.measureDuring("a rendering", render())),
     await measureDisk(bench, () => run("/v1/audit")),

@@ -23,7 +23,7 @@ if (pairs % 2 !== 1) fail("--pairs takes an odd number, so that one pair is the 
 const clones = { other: resolve(process.env.INIT_CWD ?? ".", otherClone), this: join(import.meta.dirname, "..") };
 if (!existsSync(join(clones.other, "bench/main.ts"))) fail(`${clones.other} is not a clone of Attestry.`);
 /** The parts that only send requests to a notary. Others would measure this clone's code on both sides. */
-const notaryParts = ["counter", "papers", "waits", "registration", "programs"];
+const notaryParts = ["counter", "registration"];
 if (options["notary-only"] && !parts.every((part) => notaryParts.includes(part)))
   fail(`--notary-only works for these parts: ${notaryParts.join(", ")}.`);
 
@@ -52,7 +52,7 @@ function toTableRow(
   otherRuns: readonly Figure[][],
   ownRuns: readonly Figure[][],
 ): Record<string, string> {
-  const findIn = (run: readonly Figure[]) => run.find((candidate) => nameOf(candidate) === nameOf(figure));
+  const findIn = (run: readonly Figure[]) => run.find((candidate) => candidate.name === figure.name);
   const valueIn = (run: readonly Figure[]): number => findIn(run)?.value ?? Number.NaN;
   const formatToLimit = (runs: readonly Figure[][]): string =>
     formatFigure(median(runs.map((run) => valueIn(run) / (findIn(run)?.limit?.value ?? Number.NaN))));
@@ -60,20 +60,13 @@ function toTableRow(
   const after = ownRuns.map(valueIn);
   const ratios = after.map((value, pair) => value / (before[pair] ?? Number.NaN));
   return {
-    figure: `${nameOf(figure)} (${figure.unit})`,
+    figure: `${figure.name} (${figure.unit})`,
     other: formatFigure(median(before)),
     this: formatFigure(median(after)),
     ratio: median(ratios).toFixed(2),
     "all pairs": `${Math.min(...ratios).toFixed(2)} to ${Math.max(...ratios).toFixed(2)}`,
     "to its limit": figure.limit === undefined ? "" : `${formatToLimit(otherRuns)} → ${formatToLimit(ownRuns)}`,
   };
-}
-
-/**
- * The name by which figures are matched between runs. A latency's full name includes the measured rate, which varies.
- */
-function nameOf({ name }: Figure): string {
-  return name.replace(/^receipt latency at \d+\/s/, "receipt latency at half load");
 }
 
 function fail(message: string): never {

@@ -33,7 +33,7 @@ export const benchCounter: Bench = async ({ folder, quick }) => {
   await measureRecording(1);
   await copy();
   const figures = [
-    await measureRecording(20),
+    { ...(await measureRecording(20)), row: "processor time to store, record and stamp a scan of 20 pages" },
     await measure("their first certified copy", copy),
     await measure("a repeated copy", copy),
   ];

@@ -1,6 +1,8 @@
 /** A benchmark's result: a figure, the physical limit measured in the same run, and the target. */
 export interface Figure {
   readonly name: string;
+  /** The wording of the figure's row in the manual. A figure without one is only printed. */
+  readonly row?: string;
   readonly value: number;
   readonly unit: string;
   readonly limit?: { readonly name: string; readonly value: number };
@@ -46,4 +48,9 @@ export async function measureTime(
 /** Formats a figure for a table: as an integer from 1,000 up, otherwise with three significant digits. */
 export function formatFigure(value: number): string {
   return value >= 1000 ? Math.round(value).toLocaleString("en") : String(Number(value.toPrecision(3)));
+}
+
+/** For example, "5,124/s" or "316 ms". */
+export function formatQuantity(value: number, unit: string): string {
+  return `${formatFigure(value)}${unit.startsWith("/") ? "" : " "}${unit}`;
 }

@@ -54,6 +54,7 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
     return [
       {
         name: `registration at ${sizeLabel} entries`,
+        row: `register batches in a log of ${sizeLabel} entries`,
         value,
         unit: "/s",
         limit: { name: "at 10,000 entries", value: value / median(ratios) },
@@ -67,11 +68,13 @@ export const benchGrowth: Bench = async ({ folder, quick }) => {
       },
       {
         name: `first start after an upgrade at ${sizeLabel} entries, with all indexes`,
+        row: `rebuilding the map and the search index of ${sizeLabel} entries`,
         value: indexSeconds,
         unit: "s",
       },
       {
         name: `resident memory at ${sizeLabel} entries, after load`,
+        row: `server memory under load, with ${sizeLabel} entries`,
         value: residentMiB(notaries[1].pid) * 1.048576,
         unit: "MB",
         target: { of: "value", atMost: 300 },

@@ -84,7 +84,7 @@ async function benchLargeFile(folder: string, data: string, server: string, quic
     commandTimes.push(await measureSeconds(() => execFileSync(attestry, command, { stdio: "pipe" })));
   }
   rmSync(path);
-  const limit = { name: "openssl dgst -sha256", value: mebibytes / median(opensslTimes) };
+  const limit = { name: "hashing with OpenSSL", value: mebibytes / median(opensslTimes) };
   return [
     {
       name: `hash one file of ${mebibytes} MiB, as notarize does`,
@@ -95,6 +95,7 @@ async function benchLargeFile(folder: string, data: string, server: string, quic
     },
     {
       name: `notarize one file of ${mebibytes} MiB, the whole command`,
+      row: `\`attestry notarize\` on one file of ${mebibytes} MiB`,
       value: mebibytes / median(commandTimes),
       unit: "MiB/s",
       limit,
@@ -132,7 +133,11 @@ async function benchSmallFiles(
   };
   const limit = (name: string, times: readonly number[]) => ({ name, value: count / median(times) });
   return [
-    { ...figure, limit: limit("the same hashing alone, all cores", hashTimes) },
+    {
+      ...figure,
+      ...(bytes === 256 * kibibyte && { row: "`attestry notarize` on a folder of 256 KiB files" }),
+      limit: limit("hashing alone", hashTimes),
+    },
     {
       ...figure,
       name: `${figure.name}, beside what each needs`,

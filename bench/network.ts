@@ -1,7 +1,4 @@
-/**
- * The time from an empty folder to a notary's first anchor on a consortium's ledger, compared with other vendors'
- * templates and quick starts.
- */
+/** The time from an empty folder to a notary's first anchor on a consortium's ledger. */
 import { execFile } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as sleep } from "node:timers/promises";
@@ -14,12 +11,6 @@ import { registerBatches } from "./registration.ts";
 
 const attestry = join(import.meta.dirname, "../packages/cli/bin/attestry");
 const run = promisify(execFile);
-
-/** Times as stated by the vendors, not measured here. Azure's template has been retired. */
-const vendorFigures = [
-  { name: "… Azure's template of Ethereum proof of authority, as stated", value: 45 * 60, unit: "s" },
-  { name: "… quorum-dev-quickstart (Docker, one machine), at most, as stated", value: 120, unit: "s" },
-] as const;
 
 export const benchNetwork: Bench = async ({ folder }) => [
   ...(await timeFirstAnchor(folder)),
@@ -70,11 +61,11 @@ async function timeFirstAnchor(folder: string): Promise<Figure[]> {
         { name: "a network of four organizations starts", value: startSeconds, unit: "s" },
         {
           name: "from nothing to a notary's first anchor on it",
+          row: "from an empty folder to the first final anchor, on four geth nodes",
           value: elapsedSeconds(),
           unit: "s",
           target: { of: "value", atMost: 15 },
         },
-        ...vendorFigures,
       ];
     } finally {
       await notary.stop();

@@ -1,5 +1,5 @@
 /** Starts the real notary as a separate process, as an operator does, and creates statements for it. */
-import { type ChildProcess, spawn } from "node:child_process";
+import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
@@ -25,6 +25,12 @@ export interface RunningNotary {
 /** `bench:compare --notary-only` names another clone, whose notary is then measured. */
 const clone = process.env["ATTESTRY_BENCH_CLONE"] ?? join(import.meta.dirname, "..");
 const sourceCommand = join(clone, "node_modules/.bin/attestry");
+
+/** Builds `dist/` as an installation does, and returns the path of its command. */
+export function buildInstalledCommand(): string {
+  execFileSync(process.execPath, ["scripts/run.mjs", "scripts/pack/main.ts"], { cwd: clone });
+  return join(clone, "dist/attestry");
+}
 
 export async function startNotary(
   data: string,

@@ -115,7 +115,11 @@ export const benchCases: Bench = async ({ folder, quick }) => {
     await compare(`an exhibit, ${size}`, large.openExhibit, smallName, small.openExhibit, 100),
     await compare(`a case's page, ${size}`, large.openCase, smallName, small.openCase, 100),
     await compare(`the 20 newest cases, ${size}`, large.listCases, smallName, small.listCases, 10),
-    await compare(`making a case, ${size}`, large.makeCase, smallName, small.makeCase, 10),
+    {
+      ...(await compare(`making a case, ${size}`, large.makeCase, smallName, small.makeCase, 10)),
+      row: `create a case, ${size}, processor time`,
+      target: { of: "ratio", atMost: 1.3 },
+    },
   ];
 };
 
@@ -162,7 +166,10 @@ export const benchAlerts: Bench = async ({ folder, quick }) => {
   const size = `${formatFigure(alertCount)} alerts and ${formatFigure(protectedCount)} protected names`;
   const { cpuSeconds } = await measureTime(large);
   return [
-    await compare(`storing and recording a deed, with ${size}`, large, "none", small, 10),
+    {
+      ...(await compare(`storing and recording a deed, with ${size}`, large, "without alerts", small, 10)),
+      row: `record a deed, with ${size}, processor time`,
+    },
     { name: "the first recording, which reads all alerts: processor time", value: cpuSeconds, unit: "s" },
   ];
 };

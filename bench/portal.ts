@@ -94,10 +94,11 @@ async function measureHashing(browser: Browser, url: string, folder: string, qui
   const hugeBytes = 4096 * mebibyte;
   writeSparse(path, hugeBytes);
   const peak = await peakMemory(page, measureSecondsInPage(page, path));
-  const limit = { name: "hash-wasm alone in a worker", value: median(baselineRates) };
+  const limit = { name: "hash-wasm alone", value: median(baselineRates) };
   return [
     {
       name: `portal: hash a file of ${length / mebibyte} MiB in the page`,
+      row: "check a large file in the browser",
       value: median(pageRates),
       unit: "MiB/s",
       limit,

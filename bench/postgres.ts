@@ -67,7 +67,19 @@ async function measure(
   }
   const limit = { name: "on SQLite", value: median(rates.sqlite) };
   return [
-    { name: "registration on PostgreSQL, one notary", value: median(rates.oneNotary), unit: "/s", limit },
-    { name: "registration on PostgreSQL, two notaries", value: median(rates.twoNotaries), unit: "/s", limit },
+    {
+      name: "registration on PostgreSQL, one notary",
+      row: "register batches on PostgreSQL",
+      value: median(rates.oneNotary),
+      unit: "/s",
+      limit,
+    },
+    {
+      name: "registration on PostgreSQL, two notaries",
+      row: "the same, with two servers on one machine",
+      value: median(rates.twoNotaries),
+      unit: "/s",
+      limit,
+    },
   ];
 }

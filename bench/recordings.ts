@@ -82,9 +82,22 @@ function toFigures(
   const receiptDelays = sources.map(({ receiptAfter = Number.POSITIVE_INFINITY }) => receiptAfter);
   const target = (atMost: number): Pick<Figure, "target"> => ({ target: { of: "value", atMost } });
   return [
-    { name: `${prefix}: share of a core`, value: 100 * recorderCpuShare, unit: "%", ...target(15) },
+    {
+      name: `${prefix}: share of a core`,
+      row: `record a 4 Mbit/s camera and ${feedCount} MQTT topics, processor use`,
+      value: 100 * recorderCpuShare,
+      unit: "%",
+      limit: { name: "one core", value: 100 },
+      ...target(15),
+    },
     { name: `${prefix}: share of a core, its ffmpeg`, value: 100 * ffmpegCpuShare, unit: "%" },
-    { name: `${prefix}: memory, highest`, value: highest(memorySamplesMiB), unit: "MiB", ...target(150) },
+    {
+      name: `${prefix}: memory, highest`,
+      row: `memory of \`attestry record\`, with a camera and ${feedCount} MQTT topics`,
+      value: highest(memorySamplesMiB),
+      unit: "MiB",
+      ...target(150),
+    },
     {
       name: `${prefix}: memory, last tenth against the second`,
       value: highest(memorySamplesMiB.slice(-tenth)) / highest(memorySamplesMiB.slice(tenth, 2 * tenth)),

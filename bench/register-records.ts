@@ -1,5 +1,5 @@
 /**
- * Made-up titles and births, each computed from its position. As in a real register, a few names and words are very
+ * Made-up titles, each computed from its position. As in a real register, a few names and words are very
  * common, and most are rare.
  */
 import { hash } from "node:crypto";
@@ -16,9 +16,9 @@ const syllables = splitWords(
 const streetKinds = splitWords("Lane Lane Street Street Road Avenue Court");
 
 /** This owner holds one title in a hundred. */
-export const largeOwner = "City of Millbrook";
+const largeOwner = "City of Millbrook";
 /** This surname is on one title in 50,000, and shares a prefix with the most common surname. */
-export const rareSurname = "Smiley";
+const rareSurname = "Smiley";
 
 /** A pseudo-random number below `limit`, the same in every run. */
 function randomBelow(seed: string, limit: number): number {
@@ -40,10 +40,6 @@ export interface Title extends OldRecord {
   readonly holders: readonly [{ readonly name: string; readonly share: readonly [1, 1] }];
   readonly parcels: readonly [{ readonly number: string; readonly area: number }];
   readonly fields: Readonly<Record<"address" | "outline", string>>;
-}
-
-export interface Birth extends OldRecord {
-  readonly fields: Readonly<Record<"name" | "mother" | "father" | "date-of-birth", string>>;
 }
 
 export function titleOf(index: number): Title {
@@ -71,19 +67,4 @@ function outlineOf(index: number): string {
   const row = Math.floor(index / 1000);
   const ring = corners.map(([x, y]) => [(-750_000 + 3 * (column + x)) / 1e4, (400_000 + 3 * (row + y)) / 1e4]);
   return JSON.stringify({ type: "Polygon", coordinates: [ring] });
-}
-
-export function birthOf(index: number): Birth {
-  const surname = surnameOf(`father ${index}`);
-  const day = new Date(Date.UTC(1950, 0, 1 + randomBelow(`day ${index}`, 27_000)));
-  return {
-    number: `B${String(index).padStart(7, "0")}`,
-    holders: [],
-    fields: {
-      name: nameOf(`child ${index}`, surname),
-      mother: nameOf(`mother ${index}`),
-      father: nameOf(`father ${index}`, surname),
-      "date-of-birth": day.toISOString().slice(0, 10),
-    },
-  };
 }

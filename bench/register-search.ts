@@ -10,8 +10,8 @@ import { join } from "node:path";
 import { createRegisterClient, type OldRecord, type RegisterClient } from "@attestry/core/client";
 import { pause } from "@attestry/core/retry";
 import { dataFolder } from "../packages/platform/src/folder/data-folder.ts";
-import { type Bench, type Figure, measureSeconds, median } from "./figure.ts";
-import { processorSeconds, startNotary } from "./notary-process.ts";
+import { type Bench, type Figure, formatFigure, measureSeconds, median } from "./figure.ts";
+import { peakMegabytes, processorSeconds, startNotary } from "./notary-process.ts";
 
 const register = "instruments";
 const batchSize = 4000;
@@ -52,9 +52,9 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
   const [smallData = "", largeData = ""] = [maxCount / 10, maxCount].map((count) =>
     join(folder, `register-search-${count}`),
   );
-  const figures = await importMissing(smallData, maxCount / 10);
+  await importMissing(smallData, maxCount / 10);
   if (!existsSync(largeData)) cpSync(smallData, largeData, { recursive: true });
-  figures.push(...(await importMissing(largeData, maxCount)));
+  const importFigures = await importMissing(largeData, maxCount);
   const smallTimes = await measureSearches(smallData, maxCount / 10);
   const largeTimes = await measureSearches(largeData, maxCount);
   const ratioFigure = (name: string, value: number, limit: NonNullable<Figure["limit"]>): Figure => ({
@@ -70,13 +70,16 @@ export const benchRegisterSearch: Bench = async ({ folder, quick }) => {
     unit: "ms",
     limit: { name: "the next", value: second },
   });
-  const smallLabel = `among ${maxCount / 10}`;
+  const smallLabel = `among ${formatFigure(maxCount / 10)}`;
   return [
-    ...figures,
-    ratioFigure(`search by a name among ${maxCount} instruments`, largeTimes.next, {
-      name: smallLabel,
-      value: smallTimes.next,
-    }),
+    ...importFigures,
+    {
+      ...ratioFigure(`search by a name among ${maxCount} instruments`, largeTimes.next, {
+        name: smallLabel,
+        value: smallTimes.next,
+      }),
+      row: `search by name among ${formatFigure(maxCount)} instruments`,
+    },
     { name: `processor time of a search by a name among ${maxCount}`, value: largeTimes.processor, unit: "ms" },
     ratioFigure(`search by a common surname among ${maxCount}`, largeTimes.common, {
       name: smallLabel,
@@ -98,7 +101,7 @@ async function withNotary<T>(data: string, use: (client: RegisterClient, pid: nu
 }
 
 function importMissing(data: string, count: number): Promise<Figure[]> {
-  return withNotary(data, async (client) => {
+  return withNotary(data, async (client, pid) => {
     const storedCount = (await client.registers()).find(({ name }) => name === register)?.records;
     if (storedCount === undefined) await client.proposeRules(register, rules);
     const missingCount = count - (storedCount ?? 0);
@@ -115,9 +118,13 @@ function importMissing(data: string, count: number): Promise<Figure[]> {
       while ((await client.lookUp(register, "Nobody")).incomplete) await pause(250);
     });
     const rates = { import: missingCount / importSeconds, indexing: missingCount / indexSeconds };
-    return missingCount <= 0
-      ? []
-      : Object.entries(rates).map(([phase, value]) => ({ name: `${phase} up to ${count}`, value, unit: "records/s" }));
+    if (missingCount <= 0) return [];
+
+    const row = `peak server memory while importing ${formatFigure(count)} instruments`;
+    return [
+      ...Object.entries(rates).map(([phase, value]) => ({ name: `${phase} up to ${count}`, value, unit: "records/s" })),
+      { name: row, row, value: peakMegabytes(pid), unit: "MB" },
+    ];
   });
 }
 

@@ -123,9 +123,10 @@ async function benchImport(registers: Registers, batches: number, checksPerSecon
   return [
     {
       name: `registers: import ${count} records, durable in the log`,
+      row: "import records into a register",
       value: count / wallSeconds,
       unit: "records/s",
-      limit: { name: "P-256 checks, all cores", value: checksPerSecond },
+      limit: { name: "signature checks alone", value: checksPerSecond },
       target: { of: "value", atLeast: 2000 },
     },
     { name: "registers: processor time of an imported record", value: (cpuSeconds / count) * 1e6, unit: "µs" },
@@ -202,9 +203,10 @@ async function benchSteps(
   return [
     {
       name: "registers: steps with four approvals each, lodged, approved one by one, by 64 people, durable",
+      row: "register sales with four approvals each",
       value: (rounds * titleCount) / wall,
       unit: "steps/s",
-      limit: { name: "their five P-256 checks, all cores", value: checksPerSecond / 5 },
+      limit: { name: "signature checks alone", value: checksPerSecond / 5 },
       target: { of: "ratio", atLeast: 0.04 },
     },
     {

@@ -1,5 +1,5 @@
 /**
- * Measures durable registration in batches and one statement at a time, and a receipt's latency at half load.
+ * Measures durable registration in batches and one statement at a time beside Tessera, and a receipt's latency at half load.
  *
  * What limits the figures:
  *
@@ -13,66 +13,69 @@
 import { Agent, request } from "node:http";
 import { join } from "node:path";
 import { encodeCbor } from "@attestry/core";
-import { type Bench, median, percentile } from "./figure.ts";
-import { measureP256VerifyRate } from "./limits.ts";
+import { type Bench, type Figure, median, percentile } from "./figure.ts";
 import { sendAll } from "./load.ts";
 import { loadLocalSigner, makeStatements, type RunningNotary, startNotary } from "./notary-process.ts";
+import { startTessera } from "./tessera.ts";
 
 const batchSize = 512;
+const connectionCount = 256;
+
+/** Statements per second. `tessera` is undefined without Go. */
+interface Round {
+  readonly batches: number;
+  readonly singles: number;
+  readonly tessera: number | undefined;
+}
 
 export const benchRegistration: Bench = async ({ folder, quick }) => {
+  await using stack = new AsyncDisposableStack();
   const data = join(folder, "registration");
-  const notary = await startNotary(data, ["--no-ledger"]);
-  try {
-    const signer = loadLocalSigner(data);
-    const rounds = quick ? 1 : 3;
-    const batchRates: number[] = [];
-    const singleRates: number[] = [];
-    const limits: number[] = [];
-    await registerBatches(notary, await makeStatements(signer, batchSize * 8)); // warm-up
-    for (let round = 0; round < rounds; round++) {
-      limits.push(await measureP256VerifyRate(quick ? 1000 : 3000));
-      batchRates.push(await registerBatches(notary, await makeStatements(signer, batchSize * (quick ? 40 : 80))));
-      singleRates.push(await registerSingles(notary, await makeStatements(signer, quick ? 5000 : 20_000), 256));
-    }
-    const limit = { name: "P-256 checks of all cores", value: median(limits) };
-    const halfRate = median(singleRates) / 2;
-    const latency = await measureLatencies(
-      notary,
-      await makeStatements(signer, Math.round(halfRate * (quick ? 3 : 10))),
-      halfRate,
-    );
-    return [
-      {
-        name: "registration, batch endpoint",
-        value: median(batchRates),
-        unit: "/s",
-        limit,
-        target: { of: "ratio", atLeast: 0.5 },
-      },
-      {
-        name: "registration, single endpoint",
-        value: median(singleRates),
-        unit: "/s",
-        limit,
-      },
-      {
-        name: `receipt latency at ${Math.round(halfRate)}/s, p50`,
-        value: percentile(latency, 0.5),
-        unit: "ms",
-        target: { of: "value", atMost: 50 },
-      },
-      {
-        name: `receipt latency at ${Math.round(halfRate)}/s, p99`,
-        value: percentile(latency, 0.99),
-        unit: "ms",
-        target: { of: "value", atMost: 250 },
-      },
-    ];
-  } finally {
-    await notary.stop();
-  }
+  const notary = stack.adopt(await startNotary(data, ["--no-ledger"]), ({ stop }) => stop());
+  const tessera = stack.use(await startTessera(folder));
+  const signer = loadLocalSigner(data);
+
+  const runRound = async (count: number): Promise<Round> => ({
+    singles: await registerSingles(notary, await makeStatements(signer, count), connectionCount),
+    batches: await registerBatches(notary, await makeStatements(signer, 2 * count)),
+    tessera: tessera && (await registerSingles(tessera, await makeStatements(signer, count), connectionCount)),
+  });
+  await runRound(4000); // warm-up
+  const rounds = await Array.fromAsync({ length: quick ? 3 : 7 }, () => runRound(20_000));
+
+  const halfRate = median(rounds.map(({ singles }) => singles)) / 2;
+  const statements = await makeStatements(signer, Math.round(halfRate * (quick ? 3 : 10)));
+  const latencies = await measureLatencies(notary, statements, halfRate);
+  return [...toRateFigures(rounds), ...toLatencyFigures(latencies)];
 };
+
+function toRateFigures(rounds: readonly Round[]): Figure[] {
+  const tesseraRates = rounds.flatMap(({ tessera }) => tessera ?? []);
+  const toFigure = (name: string, kind: "batches" | "singles", atLeast: number): Figure => ({
+    name,
+    value: median(rounds.map((round) => round[kind])),
+    unit: "/s",
+    ...(tesseraRates.length > 0 && {
+      row: name,
+      limit: { name: "Tessera", value: median(tesseraRates) },
+      target: { of: "ratio", atLeast },
+    }),
+  });
+  return [
+    toFigure("register thumbprints in batches", "batches", 1.25),
+    toFigure(`register thumbprints one by one, over ${connectionCount} connections`, "singles", 0.75),
+  ];
+}
+
+function toLatencyFigures(latencies: readonly number[]): Figure[] {
+  const toFigure = (percent: number, atMost: number): Figure => ({
+    name: `receipt latency at half load, p${percent}`,
+    value: percentile(latencies, percent / 100),
+    unit: "ms",
+    target: { of: "value", atMost },
+  });
+  return [toFigure(50, 50), toFigure(99, 250)];
+}
 
 /** Statements per second through POST /v1/entries, with four concurrent requests. */
 export async function registerBatches(
@@ -87,7 +90,7 @@ export async function registerBatches(
 }
 
 export function registerSingles(
-  notary: RunningNotary,
+  notary: Pick<RunningNotary, "url">,
   statements: readonly Uint8Array[],
   connections: number,
 ): Promise<number> {

@@ -4,17 +4,13 @@
  *
  * Half of the time goes into loading the program, and a fifth into setting up routes. The log's size does not matter.
  */
-import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
 import { type Bench, type Figure, median } from "./figure.ts";
-import { childPidsOf, processorSeconds, startNotary } from "./notary-process.ts";
-
-const root = join(import.meta.dirname, "..");
-const installedCommand = join(root, "dist/attestry");
+import { buildInstalledCommand, childPidsOf, processorSeconds, startNotary } from "./notary-process.ts";
 
 export const benchStart: Bench = async ({ folder, quick }) => {
-  execFileSync(process.execPath, [join(root, "scripts/run.mjs"), "scripts/pack/main.ts"], { cwd: root });
+  const installedCommand = buildInstalledCommand();
 
   /** Returns the processor seconds of the notary until it is ready, and of all its processes until they are idle. */
   async function start(data: string, extraArgs: readonly string[]): Promise<{ ready: number; idle: number }> {
@@ -42,7 +38,7 @@ export const benchStart: Bench = async ({ folder, quick }) => {
   const target = { of: "value", atMost: 1 } as const;
   return [
     { ...figure("an installed notary is ready, on a new folder", "first"), target },
-    { ...figure("the same, on an existing folder", "again"), target },
+    { ...figure("the same, on an existing folder", "again"), row: "processor time to start a server", target },
     figure("with the local chain's processes, until all are idle", "chain"),
   ];
 };

@@ -34,7 +34,7 @@ export const benchStatus: Bench = async ({ folder, quick }) => {
     const addedBytes = withStatusProof(proof, await notary.statusProof(0, 10)).length - proof.length;
     const name = `a status proof, with ${count.toLocaleString("en")} revocations in the log`;
     return [
-      { name, value: addedBytes / 1000, unit: "kB", target: { of: "value", atMost: 10 } },
+      { name, row: name, value: addedBytes / 1000, unit: "kB", target: { of: "value", atMost: 10 } },
       {
         name: "growth of the log on the first idle day, by the notary's schedule",
         value: growthBytes / 1000,

@@ -58,9 +58,10 @@ export const benchVault: Bench = async ({ folder, quick }) => {
     return [
       {
         name: `vault: store ${mebibytes} MiB, hashed, encrypted and durable`,
+        row: "encrypt and store a file",
         value: median(rates),
         unit: "MiB/s",
-        ...(slowest && { limit: { ...slowest, name: `${slowest.name}, the slowest of the three alone` } }),
+        ...(slowest && { limit: { ...slowest, name: `${slowest.name} alone` } }),
         target: { of: "ratio", atLeast: 0.7 },
       },
       {

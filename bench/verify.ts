@@ -1,5 +1,5 @@
 /**
- * Times offline verification in a warmed-up process, against its signature checks alone, and the command's cold start.
+ * Times offline verification in a warmed-up process, against its signature checks alone, and the installed command's start.
  *
  * Verifying takes four signature checks, and a third more time for parsing and hashing.
  */
@@ -16,9 +16,9 @@ import {
   type Trust,
   verify,
 } from "@attestry/core";
-import { type Bench, measureSeconds, median } from "./figure.ts";
+import { type Bench, type Figure, measureSeconds, median } from "./figure.ts";
 import { measureVerifyRate } from "./limits.ts";
-import { startNotary } from "./notary-process.ts";
+import { buildInstalledCommand, startNotary } from "./notary-process.ts";
 
 const command = join(import.meta.dirname, "../node_modules/.bin/attestry");
 
@@ -67,23 +67,35 @@ export const benchVerify: Bench = async ({ folder, quick }) => {
     });
     rates.push(count / elapsedSeconds);
   }
-  const coldTimes: number[] = [];
-  for (let i = 0; i < (quick ? 5 : 15); i++) {
-    coldTimes.push(
-      1000 *
-        (await measureSeconds(() =>
-          execFileSync(command, ["verify", file, "--offline", "--data", data, "--json"], { stdio: "pipe" }),
-        )),
-    );
-  }
   return [
+    await measureCommandStart(["verify", file, "--offline", "--data", data]),
     {
       name: "verify a proof offline, warm",
+      row: "verify proofs in a running program, on one core",
       value: median(rates),
       unit: "/s",
-      limit: { name: "its four signature checks, one thread", value: median(limits) },
+      limit: { name: "four signature checks alone", value: median(limits) },
       target: { of: "ratio", atLeast: 0.7 },
     },
-    { name: "attestry verify, cold", value: median(coldTimes), unit: "ms", target: { of: "value", atMost: 300 } },
   ];
 };
+
+/** The installed command and an empty Node program take turns. The first round fills the compile cache. */
+async function measureCommandStart(args: readonly string[]): Promise<Figure> {
+  const installedCommand = buildInstalledCommand();
+  const measure = async (program: string, programArgs: readonly string[]): Promise<number> =>
+    1000 * (await measureSeconds(() => execFileSync(program, programArgs, { stdio: "pipe" })));
+  const [, ...rounds] = await Array.fromAsync({ length: 22 }, async () => ({
+    command: await measure(installedCommand, args),
+    node: await measure(process.execPath, ["-e", "0"]),
+  }));
+
+  return {
+    name: "attestry verify, cold",
+    row: "`attestry verify --offline` on one file",
+    value: median(rounds.map((round) => round.command)),
+    unit: "ms",
+    limit: { name: "`node -e 0`", value: median(rounds.map((round) => round.node)) },
+    target: { of: "ratio", atMost: 4 },
+  };
+}

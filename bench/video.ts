@@ -33,9 +33,10 @@ export const benchVideo: Bench = async ({ folder }) => {
   return [
     {
       name: `${name}: signed by frames, the whole command`,
+      row: "sign an hour of MP4 video, frame by frame",
       value: mebibytes / median(signTimes),
       unit: "MiB/s",
-      limit: { name: "SHA-256 of the file", value: mebibytes / median(hashTimes) },
+      limit: { name: "SHA-256 alone", value: mebibytes / median(hashTimes) },
       target: { of: "ratio", atLeast: 0.6 },
     },
     {

@@ -15,7 +15,7 @@ import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { createFeedClient, type FeedCounts } from "@attestry/core/client";
-import { type Bench, type Figure, measureTime } from "../../../bench/figure.ts";
+import { type Bench, type Figure, formatFigure, measureTime } from "../../../bench/figure.ts";
 import { childPidsOf, peakMegabytes, processorSeconds, startNotary } from "../../../bench/notary-process.ts";
 import { browardExport, browardMapping, writeExport } from "../test-kit/server/feeds.ts";
 
@@ -178,9 +178,10 @@ export const benchFeed: Bench = async ({ folder, quick }) => {
   const count = quick ? 1000 : 10_000;
   const tenth = await measureOffice(join(folder, "feed-tenth"), count / 10, false);
   const whole = await measureOffice(join(folder, "feed"), count, true);
+  const row = `first night of a feed with ${formatFigure(count)} scans of 260 kB, processor time for each`;
   return [
     tenth.firstNight,
-    whole.firstNight,
+    { ...whole.firstNight, ...(whole.firstNight.limit && { row }) },
     {
       name: "its peak memory",
       value: whole.megabytes,

@@ -1,7 +1,6 @@
-/** The guard's benchmarks. */
+/** The guard's benchmark. */
 import type { BenchParts } from "../../../bench/figure.ts";
 
 export const guardParts: BenchParts = {
   guard: async () => (await import("./guard.ts")).benchGuard,
-  "guard-tables": async () => (await import("./guard-tables.ts")).benchGuardTables,
 };

@@ -23,7 +23,7 @@ interface GuardBench extends AsyncDisposable {
   addGuard(...args: string[]): Promise<CommandCost>;
 }
 
-export async function openGuardBench(folder: string): Promise<GuardBench | undefined> {
+async function openGuardBench(folder: string): Promise<GuardBench | undefined> {
   const server = await startPostgres();
   if (server === undefined) {
     console.error("bench: the guard is left out, since no PostgreSQL is installed");
@@ -100,12 +100,13 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
   await measureCommand(["verify", proof, "--offline", "--data", data]);
   const comparisonScan = await measureFirstScan("others", quick ? rows / 10 : rows * 10);
   const [small, large] = quick ? [comparisonScan, millionRowScan] : [millionRowScan, comparisonScan];
-  const limit = { name: "only reading them", value: rows / millionRowScan.readSeconds };
+  const limit = { name: "only reading the rows", value: rows / millionRowScan.readSeconds };
   const tenfoldName = `guard: first scan of ${quick ? "a million" : "ten million"} rows`;
   const atMost = (value: number): NonNullable<Figure["target"]> => ({ of: "value", atMost: value });
   return [
     {
       name: "guard: first scan of a million rows of ten columns, PostgreSQL",
+      row: "first guard scan of a million PostgreSQL rows with ten columns",
       value: rows / millionRowScan.time,
       unit: "rows/s",
       limit,
