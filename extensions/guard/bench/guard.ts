@@ -4,7 +4,7 @@
  *
  * A scan computes about fifteen hashes for each row, and starts that work only after reading the table.
  */
-import { rmSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, rmSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Bench, type Figure, measureSeconds } from "../../../bench/figure.ts";
 import { type CommandCost, measureCommand } from "../../../bench/measure-command.ts";
@@ -74,6 +74,11 @@ async function readAllRows(source: GuardBench["source"], name: string, scratchFo
   await snapshot.close();
 }
 
+function sumFileSizes(folder: string): number {
+  const files = readdirSync(folder, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
+  return files.reduce((sum, { parentPath, name }) => sum + statSync(join(parentPath, name)).size, 0);
+}
+
 /**
  * Scans a million rows. To show how a scan scales, it also scans a tenth as many (with `--quick`) or ten times as many
  * (without it, which needs 15 GB of disk).
@@ -93,6 +98,7 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
 
   const rows = 1_000_000;
   const millionRowScan = await measureFirstScan("deeds", rows);
+  const diskBytes = sumFileSizes(join(data, "guards", "deeds"));
   await runSql("UPDATE deeds SET owner = 'A buyer' WHERE id % 1000 = 0");
   const secondScan = await guard("scan", "deeds");
   const proof = join(folder, "row.json");
@@ -139,6 +145,7 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
       limit: { name: "a tenth of them", value: small.peakMegabytes },
       target: { of: "ratio", atMost: 1.2 },
     },
+    { name: "guard: its disk", row: "a guarded row of ten columns, on the guard's disk", value: diskBytes / rows / 1000, unit: "kB" },
     {
       name: "guard: the proof of a row, all columns",
       value: statSync(proof).size / 1000,
