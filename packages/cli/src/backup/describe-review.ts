@@ -40,7 +40,7 @@ const recordActs = [
   "lost instruments, from their stamped copies (docs/operate/restore.md#record-a-lost-deed-again)",
   "nightly exports: deliver the lost ones again, oldest first, and wait until they are processed",
   "shielded names and blacked-out areas; sealed records; erased names and files",
-  "revocations, holds, court orders, register changes, and changes of rules and officers",
+  "revocations, holds, approvals of disposals, court orders, register changes, and changes of rules and officers",
   "changes of fees, and of which kinds of document are withheld; subscriptions to alerts",
   "replacements of the server's keys, and changes of its settings",
 ];

@@ -21,7 +21,7 @@ import { sanitize } from "../terminal/output.ts";
 import { createProgress, formatNumber, formatSize } from "../terminal/progress.ts";
 
 const flags = {
-  "--to <position>":
+  "--to <location>":
     "a folder, s3://BUCKET/FOLDER, or https://ACCOUNT.blob.core.windows.net/CONTAINER (default: as in the settings)",
   "--data <dir>": "the server's data folder (default: $ATTESTRY_DATA or ~/.attestry)",
   "--database <url>": "the server's database, if it has one (or set ATTESTRY_DATABASE)",

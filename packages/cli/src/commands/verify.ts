@@ -52,7 +52,7 @@ export function configure(command: Command): void {
   addOptions(command, verifyFlags);
   addExamplesHelp(command, {
     "attestry verify deed.pdf --in-force": "before you rely on it: is it genuine, and in force today?",
-    "attestry verify deed.pdf": "is it genuine? A revoked or replaced file passes too",
+    "attestry verify deed.pdf": "is it genuine? A released mortgage passes too, and so may a revoked file offline",
     "attestry verify deed.pdf --offline --trust court.json":
       "for an expert witness: no network, and an agreed trust file",
     "attestry verify declaration.pdf --key mother.pem": "a document filed with a change to a record that is not public",

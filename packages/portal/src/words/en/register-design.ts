@@ -50,7 +50,7 @@ export const words = {
   includesPending: "A change of this register’s rules awaits approval. What you see here includes it.",
   counter: {
     checkNewKinds: "Once a new kind of document is in force, check its fees, and whether it is withheld.",
-    next: "Give its clerks the role Registrar. They find its recording desk under Registers.",
+    next: "Give its clerks the role Registrar. They find the recording desk under “Record a document”.",
     invite: "Invite its clerks",
   },
   additions: additions as typeof additions,

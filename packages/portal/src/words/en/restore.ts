@@ -11,7 +11,7 @@ export const restore = {
   takeover: {
     heading: "Is another server still running?",
     waiting:
-      "The old server has been silent since the restore. If it stays silent for two minutes, this one takes over. You can continue meanwhile.",
+      "The old server has been silent since the restore. If it stays silent for 90 seconds, this one takes over. You can continue meanwhile.",
     unknown:
       "The old server’s backup is unreachable or full, so this server cannot tell. Until you answer, this server makes no backups and sends nothing. If you are only practicing, do not answer.",
     rehearsal:
@@ -116,7 +116,7 @@ export const restore = {
       "Nightly exports: deliver the lost ones again, oldest first, and wait until they are processed",
       "Shielded names and blacked-out areas",
       "Sealed records, and erased names and files",
-      "Revocations, holds and court orders",
+      "Revocations, holds, court orders and approvals of disposals",
       "Changes in the registers, including their rules and officers",
       "Changes of fees, and of which kinds of document are withheld",
       "Subscriptions to alerts: ask the public to subscribe again",

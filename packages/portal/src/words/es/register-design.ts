@@ -51,7 +51,7 @@ export const words: typeof en = {
   includesPending: "Un cambio de las reglas de este registro espera aprobación. Lo que ve aquí lo incluye.",
   counter: {
     checkNewKinds: "Cuando un tipo de documento nuevo esté en vigor, revise sus cuotas y si se reserva.",
-    next: "Dé a su personal el rol Registrador. Encontrarán la ventanilla en Registros.",
+    next: "Dé a su personal el rol Registrador. Encontrarán la ventanilla en “Inscribir un documento”.",
     invite: "Invitar a su personal",
   },
   additions,

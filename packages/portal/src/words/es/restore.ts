@@ -13,7 +13,7 @@ export const restore: typeof en = {
   takeover: {
     heading: "¿Sigue funcionando otro servidor?",
     waiting:
-      "El servidor anterior no ha dado señales desde la restauración. Si sigue así dos minutos, este toma el relevo. Mientras tanto puede continuar.",
+      "El servidor anterior no ha dado señales desde la restauración. Si sigue así 90 segundos, este toma el relevo. Mientras tanto puede continuar.",
     unknown:
       "La copia de seguridad del servidor anterior no es accesible o está llena, así que este no puede saberlo. Hasta que usted responda, no hace copias ni envía nada. Si solo está practicando, déjelo así.",
     rehearsal:
@@ -120,7 +120,7 @@ export const restore: typeof en = {
       "Exportaciones nocturnas: entregue de nuevo las perdidas, empezando por la más antigua, y espere a que se reciban",
       "Nombres ocultados y partes tachadas",
       "Inscripciones reservadas, y nombres y archivos borrados",
-      "Revocaciones, retenciones y órdenes judiciales",
+      "Revocaciones, retenciones, órdenes judiciales y aprobaciones de eliminación",
       "Trámites en los registros, y cambios de reglas y de cargos",
       "Cambios de cuotas, y de qué tipos de documento se reservan",
       "Suscripciones a avisos: pida al público que se suscriba de nuevo",
