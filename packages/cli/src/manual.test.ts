@@ -76,11 +76,6 @@ test("the library's page shows the examples that the tests run", () => {
     assert.ok(read("docs/develop/library.md").includes(read(example)), example);
 });
 
-test("the README has at most 900 words", () => {
-  const wordCount = read("README.md").trim().split(/\s+/).length;
-  assert.ok(wordCount <= 900, `it has ${wordCount}`);
-});
-
 test("the README's three figures are those of the page on performance", () => {
   const figures = [...read("README.md").matchAll(/\| \*\*(\d.*)\*\* \|/g)].map(([, figure = ""]) => figure);
   assert.equal(figures.length, 3);

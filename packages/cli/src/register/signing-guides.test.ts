@@ -9,7 +9,7 @@ const signingCommand =
 
 test("the manual and the commands' examples sign only after a dry run", () => {
   const unread = globSync(["README.md", "docs/**/*.md", "examples/README.md"], { cwd: root }).flatMap((page) => {
-    const text = readFileSync(join(root, page), "utf8").replace(/^```text\n.*?^```/gms, "");
+    const text = readFileSync(join(root, page), "utf8").replace(/^ *```text\n.*?^ *```/gms, "");
     const commands = text.replaceAll("\\\n", "").match(signingCommand) ?? [];
     return commands.filter((command) => !command.includes("--dry-run")).map((command) => `${page}: ${command}`);
   });

@@ -1,6 +1,7 @@
 /**
- * The addresses that releases have served still open. Each line of released-manual.txt has a page and its headings.
- * Before a release, run this file with ATTESTRY_TEST_UPDATE=1, which adds today's.
+ * The addresses that releases have served still open. Each line of released-manual.txt has a page, and the headings
+ * that released messages and files cite. Any other old heading may fall back to its page.
+ * Before a release, run this file with ATTESTRY_TEST_UPDATE=1, which adds today's pages and citations.
  */
 import assert from "node:assert/strict";
 import { globSync, readFileSync, writeFileSync } from "node:fs";
@@ -25,6 +26,18 @@ function readReleased(): Address[] {
   });
 }
 
+/** The headings that users find in messages and deployment files, such as `docs/operate/restore.md#reopen`. */
+function listCitedHeadings(pages: readonly ManualPage[]): Address[] {
+  const files = globSync(["{packages,extensions}/*/src/**/*.{ts,tsx,sh}", "deploy/**"], { cwd: root, withFileTypes: true });
+  const text = files
+    .filter((file) => file.isFile() && !file.name.includes(".test."))
+    .map((file) => readFileSync(join(file.parentPath, file.name), "utf8").replace(/^ *(\/\/|\/?\*).*$/gm, ""))
+    .join("\n");
+  return [...text.matchAll(/(docs\/[\w/.-]+\.md)#([\w-]+)/g)].flatMap(([, file, anchor = ""]) =>
+    pages.filter((page) => page.file === file).map(({ name }): Address => [name, anchor]),
+  );
+}
+
 function addReleased(addresses: readonly Address[]): void {
   const byPath = Map.groupBy([...readReleased(), ...addresses], ([name]) => pageHref(name));
   const lines = [...byPath].map(([path, own]) => [path, ...new Set(own.flatMap(([, anchor]) => anchor || []))]);
@@ -39,9 +52,12 @@ test("the manual's addresses", async (t) => {
   const aliases = readAliases(pages);
   const current = pages.flatMap((page) => sectionsOf(page).map(({ anchor }): Address => [page.name, anchor]));
   const hrefs = new Set(current.map((address) => pageHref(...address)));
-  if (process.env["ATTESTRY_TEST_UPDATE"] === "1") addReleased(current);
+  const cited = listCitedHeadings(pages);
+  assert.ok(cited.length > 20, `only ${cited.length} citations were found`);
+  if (process.env["ATTESTRY_TEST_UPDATE"] === "1")
+    addReleased([...current.filter(([, anchor]) => anchor === ""), ...cited]);
 
-  await t.test("each released page and heading is still there, or has a row in docs/moved.md", () => {
+  await t.test("each released page and cited heading is still there, or has a row in docs/moved.md", () => {
     const lost = readReleased().filter(([name, anchor]) => {
       const place = findPlace(pages, name, anchor, aliases);
       if (place === undefined || !hrefs.has(pageHref(place.page.name, place.anchor))) return true;
