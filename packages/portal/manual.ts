@@ -85,9 +85,12 @@ async function render(
 
 /**
  * A page's name in the portal. It leaves out the folder, so that a guide keeps its address when it moves. Only the formats
- * keep theirs: `docs/format/README.md` becomes `format`. Files outside `docs/` go below `project`.
+ * keep theirs: `docs/format/README.md` becomes `format`. The upgrade notes go below `upgrade-notes`, since `upgrade` is the
+ * guide. Files outside `docs/` go below `project`.
  */
 function nameOf(file: string): string {
-  const name = file.startsWith("docs/") ? file.replace(/^docs\/((?!format\/)[^/]+\/)?/, "") : `project/${file}`;
+  const name = file.startsWith("docs/")
+    ? file.replace(/^docs\/((?!format\/)[^/]+\/)?/, (_, folder) => (folder === "upgrade/" ? "upgrade-notes/" : ""))
+    : `project/${file}`;
   return name.replace(/(^|\/)README\.md$|\.md$/, "");
 }

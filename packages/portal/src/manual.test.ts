@@ -1,10 +1,10 @@
 import assert from "node:assert/strict";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../server/test-kit/notary.ts";
 import { updateManual } from "../manual.ts";
-import { filesPath, type ManualPage, pageHref } from "./pages/manual/manual-content.ts";
+import { filesPath, findElements, type ManualPage, pageHref } from "./pages/manual/manual-content.ts";
 import { searchManual } from "./pages/manual/search-manual.ts";
 
 test("a changed document appears in the manual and its search; markup and scripts in it stay text", async (t) => {
@@ -39,6 +39,33 @@ test("a changed document appears in the manual and its search; markup and script
   for (const query of ["What do I pay for mortgages?", "morgage"])
     assert.equal(searchManual(pages, query).length, 1, query);
   assert.deepEqual(searchManual(pages, "what is a parcel"), []);
+});
+
+test("the upgrade notes hide neither the first page nor the guide, in addresses or in the search", async (t) => {
+  const [root, portal] = [temporaryFolder(t), temporaryFolder(t)];
+  for (const [file, text] of Object.entries({
+    "docs/README.md": "# Contents",
+    "docs/operate/upgrade.md": "# Guide\n\nMigrate the shared database as its owner. [Notes](../upgrade/README.md)",
+    "docs/upgrade/README.md": "# Notes\n\n[0.6](0.6.md#steps)",
+    "docs/upgrade/0.6.md": "# Steps\n\nMigrate the database.",
+  })) {
+    mkdirSync(dirname(join(root, file)), { recursive: true });
+    writeFileSync(join(root, file), text);
+  }
+  await updateManual(root, portal);
+  const pages: ManualPage[] = JSON.parse(readFileSync(join(portal, filesPath, "pages.json"), "utf8"));
+  assert.deepEqual(
+    pages.map(({ name }) => name),
+    ["", "upgrade", "upgrade-notes/0.6", "upgrade-notes"],
+  );
+  assert.deepEqual(
+    pages.flatMap(({ blocks }) => findElements(blocks, "a")).map(([, { href }]) => href),
+    ["/manual/upgrade-notes", "/manual/upgrade-notes/0.6#steps"],
+  );
+  assert.deepEqual(
+    searchManual(pages, "migrate").map(({ href }) => href),
+    ["/manual/upgrade", "/manual/upgrade-notes/0.6"],
+  );
 });
 
 test("the manual's search understands phrases, irregular forms, synonyms and typing errors", () => {

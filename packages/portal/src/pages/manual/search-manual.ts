@@ -30,7 +30,7 @@ interface SearchIndex {
 }
 
 /** The guides, and the pages on threats and sizes. Few queries mean the others, or they have nearly every word. */
-const guideFiles = /^docs\/(?!reference\/|format\/)[^/]+\/|^SECURITY\.md$|\/performance\.md$/;
+const guideFiles = /^docs\/(?!reference\/|format\/|upgrade\/)[^/]+\/|^SECURITY\.md$|\/(performance|threat-model)\.md$/;
 /** Names for Attestry as a whole, as in "update the software". */
 const vagueTerms = new Set(termsOf(wordsOf("attestry software system product tool app")));
 

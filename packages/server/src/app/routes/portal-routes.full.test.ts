@@ -76,6 +76,7 @@ test("every page's address returns the one document, with a policy against inlin
     "/staff/approvals",
     "/staff/invitation",
     "/manual/verify",
+    "/manual/upgrade-notes/0.6",
   ]) {
     const { status, headers, body } = await get(server, path);
     assert.deepEqual([status, body.toString()], [200, page], path);
