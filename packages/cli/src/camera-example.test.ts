@@ -1,4 +1,4 @@
-/** Checks the lines of docs/start/camera.md that no test can run, since they need hardware, Azure or a network. */
+/** Checks the variants of the camera example that no test can run, since they need hardware, Azure or a network. */
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,4 +1,4 @@
-/** Runs the example of a camera by the lines of its page, docs/start/camera.md. */
+/** Runs the example of a camera by the lines of docs/start/camera.md, and of its variants in the reference. */
 import assert from "node:assert/strict";
 import { type ChildProcess, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -9,13 +9,15 @@ import { temporaryFolder } from "../../files/test-kit/folder.ts";
 import { toOutputPattern } from "./follow-page.ts";
 
 const root = join(import.meta.dirname, "../../..");
-const page = readFileSync(join(import.meta.dirname, "../../../docs/start/camera.md"), "utf8");
+const guide = readFileSync(join(import.meta.dirname, "../../../docs/start/camera.md"), "utf8");
+const reference = readFileSync(join(import.meta.dirname, "../../../docs/reference/recordings-reference.md"), "utf8");
+const page = guide + (reference.split(/^## /m).find((part) => part.startsWith("Variants of the camera example\n")) ?? "");
 
-/** The page's code blocks of one language; with a heading, only those of that section. */
+/** The code blocks of one language in the guide and its variants; with a heading, only those of that section. */
 export function readCameraBlocks(language: string, heading?: string): string[] {
   const text = heading === undefined ? page : page.split(/^#+ /m).find((part) => part.startsWith(`${heading}\n`));
   const blocks = [...(text ?? "").matchAll(/^```(\w+)\n(.*?)^```/gms)].filter(([, name]) => name === language);
-  assert.ok(blocks.length > 0, `docs/start/camera.md has no ${language} block under ${heading ?? "any heading"}`);
+  assert.ok(blocks.length > 0, `The example's pages have no ${language} block under ${heading ?? "any heading"}`);
   return blocks.map(([, , code = ""]) => code);
 }
 
