@@ -11,7 +11,8 @@ import { toOutputPattern } from "./follow-page.ts";
 const root = join(import.meta.dirname, "../../..");
 const guide = readFileSync(join(import.meta.dirname, "../../../docs/start/camera.md"), "utf8");
 const reference = readFileSync(join(import.meta.dirname, "../../../docs/reference/recordings-reference.md"), "utf8");
-const page = guide + (reference.split(/^## /m).find((part) => part.startsWith("Variants of the camera example\n")) ?? "");
+const page =
+  guide + (reference.split(/^## /m).find((part) => part.startsWith("Variants of the camera example\n")) ?? "");
 
 /** The code blocks of one language in the guide and its variants; with a heading, only those of that section. */
 export function readCameraBlocks(language: string, heading?: string): string[] {
