@@ -13,7 +13,7 @@ test("the guide's client and another notary get time stamps from a notary", {
   skip,
 }, async (t) => {
   const home = temporaryHome(t);
-  const guide = readFileSync(join(import.meta.dirname, "../../../../docs/trust/time-stamps.md"), "utf8");
+  const guide = readFileSync(join(import.meta.dirname, "../../../../docs/reference/witnesses.md"), "utf8");
   const example =
     /<!-- example: run by packages\/cli\/src\/serve\/tsa\.test\.ts -->\n```sh\n([^`]+)```/.exec(guide)?.[1] ?? "";
   assert.equal(example.trim().split("\n").length, 4);
