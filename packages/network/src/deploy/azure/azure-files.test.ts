@@ -350,7 +350,7 @@ test("the data disk is found on a machine with NVMe, and without it nothing star
 
 test("the guides name each size that a template bills by default", () => {
   for (const [page, files] of [
-    ["set-up/azure-notary.md", alone],
+    ["reference/deployment.md", alone],
     ["trust/networks.md", makeFiles()],
   ] as const) {
     const guide = readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");

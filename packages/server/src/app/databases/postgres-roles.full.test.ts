@@ -1,4 +1,4 @@
-/** `attestry grant` gives the roles of docs/set-up/databases.md the privileges that are needed, and no more. */
+/** `attestry grant` gives the roles of docs/set-up/storage.md the privileges that are needed, and no more. */
 
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
@@ -36,16 +36,16 @@ import { openAccessStore } from "../upgrade/legacy-files.ts";
 
 const postgres = postgresForTests();
 const skip = postgres.skip ?? false;
-const page = readFileSync(join(import.meta.dirname, "../../../../../docs/set-up/databases.md"), "utf8");
+const page = readFileSync(join(import.meta.dirname, "../../../../../docs/set-up/storage.md"), "utf8");
 
 const storageOn = (database: Database): Storage => createStorage(dataFolder("no-data-folder"), database);
 
 /** Extracts from the manual the SQL statements that follow the comment with this name. */
 function documented(name: string): string {
   const marked = page.match(
-    new RegExp(`<!-- ${name}: run by \\S*roles\\.full\\.test\\.ts -->\n\`\`\`sql\n(.*?)\`\`\``, "s"),
+    new RegExp(`<!-- ${name}: run by \\S*roles\\.full\\.test\\.ts -->\n *\`\`\`sql\n(.*?)\`\`\``, "s"),
   );
-  assert.ok(marked?.[1], `docs/set-up/databases.md has no statements marked "${name}"`);
+  assert.ok(marked?.[1], `docs/set-up/storage.md has no statements marked "${name}"`);
   return marked[1];
 }
 
