@@ -12,8 +12,8 @@ test("a pin is old after 90 days, and so is that of its Java", () => {
   assert.match(listPinWarnings("besu", daysAfter(besu.pinnedOn, 1000)).join(), /^Besu \S+ is old.*Java \S+ is old/);
 });
 
-test("the guide has each pin with its date", () => {
-  const guide = readFileSync(new URL("../../../../docs/trust/networks.md", import.meta.url), "utf8");
+test("the manual has each pin with its date", () => {
+  const guide = readFileSync(new URL("../../../../docs/reference/ledgers-reference.md", import.meta.url), "utf8");
   for (const { title, version, pinnedOn } of Object.values(programPins))
     assert.ok(guide.includes(`| ${title} ${version} | ${pinnedOn} |`), `${title} ${version}`);
 });

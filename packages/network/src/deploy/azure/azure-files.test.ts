@@ -351,7 +351,7 @@ test("the data disk is found on a machine with NVMe, and without it nothing star
 test("the guides name each size that a template bills by default", () => {
   for (const [page, files] of [
     ["reference/deployment.md", alone],
-    ["trust/networks.md", makeFiles()],
+    ["reference/ledgers-reference.md", makeFiles()],
   ] as const) {
     const guide = readFileSync(new URL(`../../../../../docs/${page}`, import.meta.url), "utf8");
     const sizes =
