@@ -63,9 +63,9 @@ test("every page of the manual can be reached from the README", () => {
   assert.deepEqual(lost, []);
 });
 
-test("the index names every page, except the parts of the formats", () => {
+test("the index names every page, except the single formats and upgrade notes", () => {
   const index = read("docs/README.md");
-  const missing = globSync(["*.md", "!(format)/*.md"], { cwd: join(root, "docs") }).filter(
+  const missing = globSync(["*.md", "!(format|upgrade)/*.md"], { cwd: join(root, "docs") }).filter(
     (page) => !index.includes(`](${page})`),
   );
   assert.deepEqual(missing, ["README.md"]);

@@ -114,7 +114,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
     name: "SQL Server and Azure SQL",
     reason: "SQL Server support has never been tested on a real server.",
     help: ["init --database", "up --database", "restore --database", "guard add --source"],
-    guides: ["set-up/databases.md#sql-server-and-azure-sql"],
+    guides: ["set-up/storage.md#sql-server-and-azure-sql"],
   },
   amazonS3: {
     status: "preview",
@@ -175,7 +175,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
     name: "Email through Microsoft 365",
     reason: "Email has never been tested with Microsoft 365.",
     help: ["notices"],
-    guides: ["operate/notices.md#microsoft-365"],
+    guides: ["reference/operations.md#microsoft-365"],
   },
   hostedSignIn: {
     status: "preview",
