@@ -7,7 +7,7 @@ import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
 import type { GuardReport } from "@attestry/core/client";
 import { eventsKey } from "@attestry/core/map";
 import { Registry } from "prom-client";
-import { appendEntries } from "../../../../packages/core/src/map/map-keys.ts";
+import { createEntryList } from "../../../../packages/core/src/map/entry-list.ts";
 import type { RecordedAction } from "../../../../packages/notary/src/access/action-event.ts";
 import type { ActionLog } from "../../../../packages/notary/src/access/action-log.ts";
 import type { NotaryIssuer } from "../../../../packages/notary/src/access/notary-issuer.ts";
@@ -67,7 +67,9 @@ export function createGuardWorld(t: TestContext): GuardWorld {
     const index = world.entries.length;
     world.entries.push({ index, statement, leafHash: new Uint8Array(), registeredAt: world.now });
     const key = encodeHex(eventsKey(statement.key.thumbprint, statement.contentType ?? "", statement.subject));
-    lists.set(key, appendEntries(lists.get(key), [{ index, toBeSigned: statement.toBeSigned }]) as Uint8Array);
+    const list = createEntryList(lists.get(key));
+    list.append(index, statement.toBeSigned);
+    lists.set(key, list.read());
     return { outcomes: [{ index }] };
   }
 

@@ -5,19 +5,18 @@ import { handOverKind } from "../custody/custody-event.ts";
 import { ifValid } from "../fallback.ts";
 import { headerLabels } from "../statement/header-labels.ts";
 import { parseStatement, type Statement } from "../statement/statement.ts";
+import { createEntryList, type EntryList } from "./entry-list.ts";
 import {
   alsoKind,
-  appendEntries,
   encodeLoggedFact,
   eventsKey,
   extractKind,
   factKey,
   issuerId,
-  type ListedEntry,
   laterEntriesKey,
   laterIssuersKey,
 } from "./map-keys.ts";
-import type { StateMap } from "./state-map.ts";
+import type { MapReader, StateMap } from "./state-map.ts";
 
 /** Statements with such a content type, and hand-overs of keys, are events, which the map lists by signer and subject. */
 const eventPrefix = "application/vnd.attestry.";
@@ -36,40 +35,71 @@ export function addEntry(map: WritableMap, index: number, entry: Uint8Array): vo
   addEntries(map, index, [entry]);
 }
 
-/**
- * As `addEntry`, for the entries from that index on. A list of events can have megabytes, and each change copies it, so
- * each list is changed only once.
- */
+/** As `addEntry`, for the entries from that index on. */
 export function addEntries(map: WritableMap, from: number, entries: readonly Uint8Array[]): void {
-  const lists = new Map<string, { readonly listKey: Uint8Array; readonly newEntries: ListedEntry[] }>();
-  for (const [offset, entry] of entries.entries()) {
-    const statement = markerMatchers.some((matches) => matches(entry)) ? parseIfStatement(entry) : undefined;
-    if (statement === undefined) continue;
-    const index = from + offset;
-    addRelation(map, index, statement);
-    const isValidEvent = isEvent(statement) && addFacts(map, index, statement);
-    for (const listKey of listKeysOf(statement, isValidEvent)) {
-      const id = encodeHex(listKey);
-      const list = lists.get(id) ?? { listKey, newEntries: [] };
-      lists.set(id, list);
-      list.newEntries.push({ index, toBeSigned: statement.toBeSigned });
-    }
+  const writer = createMapWriter(map);
+  writer.add(from, entries);
+  writer.flush();
+}
+
+/**
+ * Adds entries to a map. A list can have megabytes, and storing it copies it. So the writer holds the changed lists in
+ * memory, where only its own `get` sees them. Call `flush` before you hash or save the map.
+ */
+export interface MapWriter extends MapReader {
+  add(from: number, entries: readonly Uint8Array[]): void;
+  /** Stores the held lists in the map, or only those of at most `maxBytes`. */
+  flush(maxBytes?: number): void;
+  countHeldBytes(): number;
+}
+
+export function createMapWriter(map: WritableMap): MapWriter {
+  const heldLists = new Map<string, { key: Uint8Array; list: EntryList; storedLength: number }>();
+  const get: MapReader["get"] = (key) => heldLists.get(encodeHex(key))?.list.read() ?? map.get(key);
+
+  function append(key: Uint8Array, index: number, { toBeSigned }: Statement): void {
+    const stored = get(key);
+    const held = heldLists.get(encodeHex(key)) ?? {
+      key,
+      list: createEntryList(stored),
+      storedLength: stored?.length ?? 0,
+    };
+    heldLists.set(encodeHex(key), held);
+    held.list.append(index, toBeSigned);
   }
-  for (const { listKey, newEntries } of lists.values()) appendToList(map, listKey, newEntries);
-}
 
-function appendToList(map: WritableMap, listKey: Uint8Array, entries: readonly ListedEntry[]): void {
-  const extendedList = appendEntries(map.get(listKey), entries);
-  if (extendedList !== undefined) map.set(listKey, extendedList);
-}
+  function addRelation(index: number, statement: Statement): void {
+    const { relation, issuer } = statement;
+    if (relation === undefined) return;
+    const issuersKey = laterIssuersKey(relation.target);
+    const id = issuerId(issuer);
+    const entriesKey = laterEntriesKey(relation.target, id);
+    if (get(entriesKey) === undefined) map.set(issuersKey, concatBytes(map.get(issuersKey) ?? new Uint8Array(), id));
+    append(entriesKey, index, statement);
+  }
 
-function addRelation(map: WritableMap, index: number, { relation, issuer, toBeSigned }: Statement): void {
-  if (relation === undefined) return;
-  const issuersKey = laterIssuersKey(relation.target);
-  const id = issuerId(issuer);
-  const entriesKey = laterEntriesKey(relation.target, id);
-  if (map.get(entriesKey) === undefined) map.set(issuersKey, concatBytes(map.get(issuersKey) ?? new Uint8Array(), id));
-  appendToList(map, entriesKey, [{ index, toBeSigned }]);
+  return {
+    get,
+    add(from, entries) {
+      for (const [offset, entry] of entries.entries()) {
+        const statement = markerMatchers.some((matches) => matches(entry)) ? parseIfStatement(entry) : undefined;
+        if (statement === undefined) continue;
+        const index = from + offset;
+        addRelation(index, statement);
+        const isValidEvent = isEvent(statement) && addFacts(map, index, statement);
+        for (const key of listKeysOf(statement, isValidEvent)) append(key, index, statement);
+      }
+    },
+    flush(maxBytes = Number.POSITIVE_INFINITY) {
+      for (const [id, { key, list, storedLength }] of heldLists) {
+        const value = list.read();
+        if (value.length > maxBytes) continue;
+        if (value.length > storedLength) map.set(key, value);
+        heldLists.delete(id);
+      }
+    },
+    countHeldBytes: () => heldLists.values().reduce((sum, { list }) => sum + list.read().length, 0),
+  };
 }
 
 function isEvent({ contentType = "" }: Statement): boolean {

@@ -1,5 +1,5 @@
 /** The map's keys and values (docs/format/map.md). A key is the SHA-256 of a byte that names its kind, and its parts. */
-import { concatBytes, encodeUtf8, equalBytes } from "../bytes.ts";
+import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 
@@ -49,39 +49,9 @@ function deriveMapKey(kind: number, first: Uint8Array, second: Uint8Array = noBy
   return sha256(bytes);
 }
 
-const indexLength = 6;
-const tagLength = 10;
-const listItemLength = indexLength + tagLength;
+export const indexLength = 6;
+export const listItemLength = 16;
 const idLength = 32;
-
-export interface ListedEntry {
-  readonly index: number;
-  readonly toBeSigned: Uint8Array;
-}
-
-/**
- * Returns the list with these entries, each stored as its index and a short hash of the signed bytes, or undefined if
- * none is new. A statement is listed only once: anybody can derive a second valid ECDSA signature (see
- * `statement/entry-hashes.ts`) and register an old statement again, which must not make it the newest.
- */
-export function appendEntries(list: Uint8Array | undefined, entries: readonly ListedEntry[]): Uint8Array | undefined {
-  const oldItems = list ?? noBytes;
-  let newItems: Uint8Array = noBytes;
-  for (const { index, toBeSigned } of entries) {
-    const tag = sha256(toBeSigned).slice(0, tagLength);
-    if (!hasTag(oldItems, tag) && !hasTag(newItems, tag)) newItems = concatBytes(newItems, encodeUint48(index), tag);
-  }
-  return newItems.length === 0 ? undefined : concatBytes(oldItems, newItems);
-}
-
-function hasTag(list: Uint8Array, tag: Uint8Array): boolean {
-  const [firstByte, secondByte] = tag;
-  for (let offset = indexLength; offset < list.length; offset += listItemLength) {
-    if (list[offset] !== firstByte || list[offset + 1] !== secondByte) continue;
-    if (equalBytes(list.subarray(offset, offset + tagLength), tag)) return true;
-  }
-  return false;
-}
 
 /** The indexes in a list of entries, oldest first. @throws MALFORMED_PROOF_FILE */
 export function parseEntryList(list: Uint8Array | undefined): number[] {

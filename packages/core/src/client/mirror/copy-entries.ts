@@ -1,7 +1,7 @@
 /** Copies a log's new entries: their tiles, the index of files and signers, and the map of current state. */
 import { concatBytes, decodeHex, encodeHex } from "../../bytes.ts";
 import { encodeCbor } from "../../cose/cbor.ts";
-import { addEntry, parseIfStatement } from "../../map/derive-map.ts";
+import { addEntry, createMapWriter, parseIfStatement } from "../../map/derive-map.ts";
 import { encodeEntryBundle, entriesPath, fullWidth, tilePath, tileWidth } from "../../merkle/tile.ts";
 import type { Statement } from "../../statement/statement.ts";
 import { encodeEvidence } from "../../statement/statement-evidence.ts";
@@ -157,6 +157,8 @@ async function buildMapChanges({ mapEvents, mapKeys }: CopyBatch, writer: Mirror
     values.set(encodeHex(key), value);
     changes.set(encodeHex(key), () => value);
   };
-  for (const [index, entry] of mapEvents) addEntry({ get, set }, index, entry);
+  const mapWriter = createMapWriter({ get, set });
+  for (const [index, entry] of mapEvents) mapWriter.add(index, [entry]);
+  mapWriter.flush();
   return changes;
 }

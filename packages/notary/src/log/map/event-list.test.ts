@@ -3,17 +3,18 @@ import { test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
 import { parseEntriesAfter } from "@attestry/core/map";
 import fc from "fast-check";
-import { appendEntries } from "../../../../core/src/map/map-keys.ts";
+import { createEntryList } from "../../../../core/src/map/entry-list.ts";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { createEventList } from "./event-list.ts";
 
 const anyIndex = fc.oneof(fc.nat(12), fc.integer({ min: 0, max: 2 ** 48 - 1 }));
 const anyIndexes = fc.uniqueArray(anyIndex).map((indexes) => indexes.sort((a, b) => a - b));
-const encodeList = (indexes: number[]) =>
-  appendEntries(
-    undefined,
-    indexes.map((index) => ({ index, toBeSigned: encodeUtf8(String(index)) })),
-  );
+
+function encodeList(indexes: number[]): Uint8Array | undefined {
+  const list = createEntryList();
+  for (const index of indexes) list.append(index, encodeUtf8(String(index)));
+  return indexes.length === 0 ? undefined : list.read();
+}
 
 test("the events of several keys are in the log's order, without those that a replaced key has signed", () => {
   const property = fc.property(anyIndexes, anyIndex, (indexes, replacedAt) => {

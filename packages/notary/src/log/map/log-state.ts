@@ -3,8 +3,9 @@
  * is proved against that head, even if the storage was edited.
  */
 import { AttestryError, emptyRoot, leafHash, parseStatement, type Signer, type Statement } from "@attestry/core";
+import { createMapWriter } from "@attestry/core/internal/map-writer";
 import { createLock } from "@attestry/core/lock";
-import { addEntries, bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
+import { bucketCount, createStateMap, type MapReader, type MapSnapshot } from "@attestry/core/map";
 import { alwaysAwaited, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import { type CoveredTree, DamagedMapError, openMapFile, resetMapFile } from "./map-file.ts";
@@ -68,6 +69,11 @@ const maxBusyDelays = 6;
 /** How many buckets are hashed together, and how many entries are added together, while requests wait. */
 const hashBatchSize = 32;
 const addBatchSize = 256;
+/**
+ * The bytes of lists that one entry may cause to be copied. A longer list stays in memory, and the save waits until
+ * enough entries share its cost. After a crash, those entries are read from the log again.
+ */
+const maxCopiedBytes = 4096;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxPendingRuns = 16;
 
@@ -82,7 +88,9 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     file = resetMapFile(path, signer);
   }
   let map = createStateMap(file);
+  let writer = createMapWriter(map);
   let coveredTree = file.covered ?? emptyTree;
+  let unsavedCount = 0;
   const pendingRuns: EntryRun[] = [];
   const lock = createLock();
   let timer: NodeJS.Timeout | undefined;
@@ -110,6 +118,7 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     file.close();
     file = resetMapFile(path, signer);
     map = createStateMap(file);
+    writer = createMapWriter(map);
     coveredTree = emptyTree;
     mismatches.clear({ part: "log", kind: "map" });
   }
@@ -118,10 +127,12 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
     let index = from;
     for await (const batch of inChunks(entries, addBatchSize, alwaysAwaited)) {
-      addEntries(map, index, batch);
+      writer.add(index, batch);
+      writer.flush(maxCopiedBytes);
       index += batch.length;
     }
     coveredTree = coveredAfter;
+    unsavedCount += entries.length;
     isSaved = false;
     scheduleSave();
     if (file.isFull) await startSave();
@@ -137,6 +148,8 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     await finishSave();
     busyDelays = 0;
     if (isSaved) return;
+    writer.flush();
+    unsavedCount = 0;
     isSaved = true;
     saving = file
       .save(coveredTree, () => isSaveAwaited)
@@ -170,6 +183,7 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
       scheduleSave();
       if (++busyDelays < maxBusyDelays) return;
     }
+    if (writer.countHeldBytes() > unsavedCount * maxCopiedBytes) return;
     await saving; // not under the lock
     await runChange(async () => (isClosed ? undefined : startSave()));
   }
@@ -192,6 +206,7 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
 
   async function snapshot(): ReturnType<LogState["snapshot"]> {
     await catchUp();
+    writer.flush();
     while (!map.hashAhead(hashBatchSize)) await yieldToRequests(alwaysAwaited);
     const mapSnapshot = map.snapshot();
     const snapshotFile = file;
@@ -219,11 +234,11 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     refresh: options.refresh ?? (async () => {}),
     async read(use) {
       try {
-        if (coveredTree.size >= head().size) return use(map);
+        if (coveredTree.size >= head().size) return use(writer);
       } catch (error) {
         if (!(error instanceof DamagedMapError)) throw error;
       }
-      return runChange(() => afterCatchUp(() => use(map)));
+      return runChange(() => afterCatchUp(() => use(writer)));
     },
     coveredSize: () => coveredTree.size,
     async readEntry(index) {
