@@ -74,6 +74,8 @@ const addBatchSize = 256;
  * enough entries share its cost. After a crash, those entries are read from the log again.
  */
 const maxCopiedBytes = 4096;
+/** The most bytes of long lists in memory: enough for a million cases. */
+const maxHeldBytes = 32 * 2 ** 20;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxPendingRuns = 16;
 
@@ -135,7 +137,7 @@ export async function loadLogState(options: LogStateOptions): Promise<WritableLo
     unsavedCount += entries.length;
     isSaved = false;
     scheduleSave();
-    if (file.isFull) await startSave();
+    if (file.isFull || writer.countHeldBytes() > maxHeldBytes) await startSave();
   }
 
   async function catchUp(): Promise<void> {

@@ -1,5 +1,6 @@
 // Some lists in the map grow with the archive, for example the list of all cases. These tests count bytes, and time nothing.
 import assert from "node:assert/strict";
+import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { emptyRoot, encodeUtf8, keyThumbprint, parseStatement, sha256, signStatement } from "@attestry/core";
@@ -25,8 +26,7 @@ async function createEvent(number: number): Promise<Uint8Array> {
 const events = await Array.fromAsync({ length: 3100 }, (_, number) => createEvent(number));
 
 /** The map of a log that has `eventCount` events. The log hands over each new entry, so no store is needed. */
-async function openMap(t: TestContext, eventCount: number) {
-  const path = join(temporaryFolder(t), "map.db");
+async function openMap(t: TestContext, eventCount: number, path = join(temporaryFolder(t), "map.db")) {
   const logger = { error: (details: unknown) => assert.fail(JSON.stringify(details)) };
   let head = { size: 0, rootHash: emptyRoot };
   const sign = t.mock.fn((bytes: Uint8Array) => signer.sign(bytes));
@@ -109,5 +109,19 @@ test("a root covers a long list's newest events, lists none twice, and keeps its
   assert.deepEqual(snapshot.root, expected.root());
   assert.equal(parseEntryList(snapshot.get(listKey)).length, 3010);
   assert.equal(await state.read((map) => parseEntryList(map.get(listKey)).length), events.length);
+  await state.close();
+});
+
+test("lists that take too much memory are saved at once", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const path = join(temporaryFolder(t), "map.db");
+  const file = await openMapFile(path, signer);
+  createStateMap(file).set(listKey, randomBytes(32 * 2 ** 20));
+  await file.save({ size: 0, rootHash: emptyRoot });
+  file.close();
+
+  const { state, pause, countSaves } = await openMap(t, 1, path);
+  await pause();
+  assert.equal(countSaves(), 1);
   await state.close();
 });
