@@ -15,8 +15,10 @@ import { clerk } from "../packages/registers/test-kit/open-counter.ts";
 import { startBaseServices } from "../packages/server/src/app/start-base-services.ts";
 import { startFeatures } from "../packages/server/src/app/start-features.ts";
 import { type Bench, type Figure, formatFigure, measureTime, median } from "./figure.ts";
+import { padMap } from "./pad-map.ts";
 
 const target = { of: "ratio", atMost: 1.5 } as const;
+const caseTarget = { of: "ratio", atMost: 1.3 } as const;
 const actor = { who: "bench", purpose: "measuring" };
 
 async function openOffice(data: string, stack: AsyncDisposableStack) {
@@ -73,7 +75,38 @@ async function repeatConcurrently(count: number, task: (position: number) => Pro
   await Promise.all(Array.from({ length: 200 }, work));
 }
 
-export const benchCases: Bench = async ({ folder, quick }) => {
+export const benchCases: Bench = async (options) => [
+  ...(await measureFilledOffices(options)),
+  await measurePaddedMaps(options.folder),
+];
+
+/** The map has lists of all cases, so its size matters most for a new case. */
+async function measurePaddedMaps(folder: string): Promise<Figure> {
+  await using stack = new AsyncDisposableStack();
+  let serial = 0;
+
+  async function openMakeCase(data: string, resources: AsyncDisposableStack): Promise<Task> {
+    const { vault } = await openOffice(data, resources);
+    return () => vault.setCase(`CR ${serial++}`, undefined, actor);
+  }
+
+  async function prepare(caseCount: number): Promise<Task> {
+    const data = join(folder, `padded-${caseCount}`);
+    {
+      await using firstStart = new AsyncDisposableStack();
+      await repeatConcurrently(40, await openMakeCase(data, firstStart));
+    }
+    await padMap(data, caseCount);
+    return openMakeCase(data, stack);
+  }
+
+  const row = "create a case, with the map padded to the size of 200,000 cases";
+  // The index of case numbers is saved with every 32nd case.
+  const figure = await compare(row, await prepare(200_000), "2,000 cases", await prepare(2000), 32);
+  return { ...figure, row: `${row}, processor time`, target: caseTarget };
+}
+
+const measureFilledOffices: Bench = async ({ folder, quick }) => {
   await using stack = new AsyncDisposableStack();
   if (quick) stack.use(limitCachesForTest(200));
 
@@ -115,11 +148,7 @@ export const benchCases: Bench = async ({ folder, quick }) => {
     await compare(`an exhibit, ${size}`, large.openExhibit, smallName, small.openExhibit, 100),
     await compare(`a case's page, ${size}`, large.openCase, smallName, small.openCase, 100),
     await compare(`the 20 newest cases, ${size}`, large.listCases, smallName, small.listCases, 10),
-    {
-      ...(await compare(`making a case, ${size}`, large.makeCase, smallName, small.makeCase, 10)),
-      row: `create a case, ${size}, processor time`,
-      target: { of: "ratio", atMost: 1.3 },
-    },
+    { ...(await compare(`making a case, ${size}`, large.makeCase, smallName, small.makeCase, 32)), target: caseTarget },
   ];
 };
 

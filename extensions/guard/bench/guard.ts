@@ -145,7 +145,12 @@ export const benchGuard: Bench = async ({ folder, quick }) => {
       limit: { name: "a tenth of them", value: small.peakMegabytes },
       target: { of: "ratio", atMost: 1.2 },
     },
-    { name: "guard: its disk", row: "a guarded row of ten columns, on the guard's disk", value: diskBytes / rows / 1000, unit: "kB" },
+    {
+      name: "guard: its disk",
+      row: "a guarded row of ten columns, on the guard's disk",
+      value: diskBytes / rows / 1000,
+      unit: "kB",
+    },
     {
       name: "guard: the proof of a row, all columns",
       value: statSync(proof).size / 1000,

@@ -32,7 +32,9 @@ test("the guides have at most 35,000 words, and none has more than 1,600", () =>
 
 test("no guide names a version of Attestry", () => {
   assert.deepEqual(
-    guides.flatMap((page) => (readProse(page).match(/(?<![\w.])0\.\d+\.\d+(?!\.?\d)/g) ?? []).map((version) => `${page}: ${version}`)),
+    guides.flatMap((page) =>
+      (readProse(page).match(/(?<![\w.])0\.\d+\.\d+(?!\.?\d)/g) ?? []).map((version) => `${page}: ${version}`),
+    ),
     [],
   );
 });

@@ -28,7 +28,10 @@ function readReleased(): Address[] {
 
 /** The headings that users find in messages and deployment files, such as `docs/operate/restore.md#reopen`. */
 function listCitedHeadings(pages: readonly ManualPage[]): Address[] {
-  const files = globSync(["{packages,extensions}/*/src/**/*.{ts,tsx,sh}", "deploy/**"], { cwd: root, withFileTypes: true });
+  const files = globSync(["{packages,extensions}/*/src/**/*.{ts,tsx,sh}", "deploy/**"], {
+    cwd: root,
+    withFileTypes: true,
+  });
   const text = files
     .filter((file) => file.isFile() && !file.name.includes(".test."))
     .map((file) => readFileSync(join(file.parentPath, file.name), "utf8").replace(/^ *(\/\/|\/?\*).*$/gm, ""))
