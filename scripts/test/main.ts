@@ -14,6 +14,7 @@ import { bundlePrograms } from "./bundle-programs.ts";
 import { describeFile, describeRun } from "./describe-results.ts";
 import { createCostOf, readDurations, saveDurations } from "./durations.ts";
 import { listChangedFiles, withChangedDefault } from "./git-changes.ts";
+import { createMemoryFolder } from "./memory-folder.ts";
 import { type FileResult, runFiles, stopAllTestProcesses } from "./run-files.ts";
 import { buildTestEnvironment, isInTier, listTestFiles, tiers } from "./tiers.ts";
 
@@ -24,6 +25,7 @@ const usage = `Usage: npm test -- [FILE | FOLDER]… [OPTION…]
   --test-name-pattern PATTERN  only the cases with such a name
   --jobs COUNT                 test processes at once
   --bundle                     test the bundled command, even for a few files
+  --on-disk                    keep temporary files on the disk, even if there is room in memory
   --save-durations             store how long each file took, which orders later runs`;
 
 function exitWith(message: string): never {
@@ -45,6 +47,7 @@ const config = {
     // Bundles the command even for a few test files. A whole tier always does. Stack traces then show the
     // bundle instead of the sources.
     bundle: { type: "boolean", default: false },
+    "on-disk": { type: "boolean", default: false },
     // Writes each file's result to a JSON file, also the results that `--after` took over.
     report: { type: "string" },
     // Takes the `--report` of an earlier tier: files that ran there with no skipped or shortened test are not run
@@ -127,6 +130,7 @@ const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((
 const isLongRun = requestedFiles.length === 0 && files.length > 20; // bundling takes as long as a few files
 const env = {
   ...buildTestEnvironment(tier),
+  ...(!options["on-disk"] && createMemoryFolder()),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
 // On a slow machine, the stories against three notaries take a quarter of an hour in full depth.
