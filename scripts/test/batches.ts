@@ -13,6 +13,13 @@ const ownProcessMarker = /^\/\/ Needs a process of its own: /m;
 /** A batch of several files takes at most this many processor seconds. */
 const maxBatchCostSeconds = 45;
 
+/** The tests of these packages load the whole server, so they share processes as if they were one package. */
+const serverPartPattern = /^packages[\\/](platform|notary|vault|registers|evidence|server)[\\/]/;
+
+function packageOf(file: string): string {
+  return serverPartPattern.test(file) ? "the server" : file.split(/[\\/]/, 2).join("/");
+}
+
 function totalCostOf(files: readonly string[], costOf: CostOf): number {
   return files.reduce((sum, file) => sum + costOf(file), 0);
 }
@@ -36,7 +43,7 @@ export function toBatches(files: readonly string[], costOf: CostOf): string[][] 
   const groupKeyOf = (file: string): string =>
     costOf(file) > maxBatchCostSeconds || ownProcessMarker.test(readFileSync(file, "utf8"))
       ? file
-      : `${file.split(/[\\/]/, 2)} ${tierOf(file)}`;
+      : `${packageOf(file)} ${tierOf(file)}`;
   return [...Map.groupBy(files, groupKeyOf).values()]
     .flatMap((group) => splitByCost(group, costOf))
     .sort((a, b) => totalCostOf(b, costOf) - totalCostOf(a, costOf));

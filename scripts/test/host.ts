@@ -5,7 +5,7 @@
  */
 import crypto from "node:crypto";
 import fs from "node:fs";
-import { syncBuiltinESMExports } from "node:module";
+import { flushCompileCache, syncBuiltinESMExports } from "node:module";
 import { resolve } from "node:path";
 import { mock, run } from "node:test";
 import { spec, type TestEvent } from "node:test/reporters";
@@ -63,6 +63,7 @@ for (const file of process.argv.slice(2)) {
   await runFile(file);
   mock.reset();
   syncBuiltinESMExports();
+  flushCompileCache(); // or else each host that starts before this one ends would strip the same modules' types
   const seconds = readProcessorSeconds() - spentSeconds;
   spentSeconds += seconds;
   let hostStatus: "failed" | "continues" | "ends" = "failed";
