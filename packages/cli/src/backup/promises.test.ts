@@ -259,7 +259,7 @@ const disasters = [
       await stop(copy);
     });
     const isReplaced = async () => (await readBackupChecks(agency)).some(({ code }) => code === "takeover-replaced");
-    if (!database) await waitUntil(isReplaced);
+    if (!database) await waitUntil(isReplaced, 100);
     await succeed(agency, "reopen", ...addressOptions(agency.office), "--take-over");
     await backUpNow(agency, agency.office);
     return "rehearse without --rehearsal while the server is off, and take the backup back";

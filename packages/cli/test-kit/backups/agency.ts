@@ -109,7 +109,7 @@ export async function record(copy: Copy): Promise<Entry> {
 }
 
 export const awaitIdle = (copy: Copy) =>
-  waitUntil(async () => (await administratorOf(copy).backups()).running === undefined);
+  waitUntil(async () => (await administratorOf(copy).backups()).running === undefined, 100);
 
 /** Whether nothing stands in the way of the office's backup. */
 export const canBackUp = ({ office, backup }: Agency) =>

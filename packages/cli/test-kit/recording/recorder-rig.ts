@@ -48,11 +48,16 @@ const server = "http://notary.invalid";
 export const stepSeconds = 10;
 const emptyDigest = encodeHex(sha256(new Uint8Array()));
 
+const neverNotified = new Int32Array(new SharedArrayBuffer(4));
+
 /** Resolves when no file is being read or written, and no promise is about to settle. */
 async function settle(): Promise<void> {
   for (let quietTurns = 0; quietTurns < 4; ) {
     await new Promise(setImmediate);
-    quietTurns = process.getActiveResourcesInfo().some((kind) => /Req/.test(kind)) ? 0 : quietTurns + 1;
+    const isBusy = process.getActiveResourcesInfo().some((kind) => /Req/.test(kind));
+    quietTurns = isBusy ? 0 : quietTurns + 1;
+    // Timers are mocked. Without a pause, this loop would take the processor from the thread that it waits for.
+    if (isBusy) Atomics.wait(neverNotified, 0, 0, 0.1);
   }
 }
 
