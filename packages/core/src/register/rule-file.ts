@@ -42,8 +42,10 @@ import { checkVisibility, parseVisibility } from "./visibility.ts";
  * takes milliseconds.
  */
 const rulesCache = new Map<string, Rules>();
-const maxCachedRules = 16;
 const maxRuleFileLength = 1024 * 1024;
+/** The total length of the cached texts: over a hundred ordinary files, such as all versions of the templates. */
+const maxCachedLength = maxRuleFileLength;
+let cachedLength = 0;
 
 /**
  * Parses a rule file. Results are cached, so the same text may return the same object.
@@ -51,9 +53,14 @@ const maxRuleFileLength = 1024 * 1024;
  */
 export function parseRules(text: string): Rules {
   const rules = rulesCache.get(text) ?? parseRuleFile(text);
-  rulesCache.delete(text);
+  if (!rulesCache.delete(text)) cachedLength += text.length;
   rulesCache.set(text, rules);
-  if (rulesCache.size > maxCachedRules) rulesCache.delete(rulesCache.keys().next().value as string);
+
+  for (const oldestText of rulesCache.keys()) {
+    if (cachedLength <= maxCachedLength) break;
+    rulesCache.delete(oldestText);
+    cachedLength -= oldestText.length;
+  }
   return rules;
 }
 
