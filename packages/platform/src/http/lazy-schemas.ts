@@ -8,7 +8,7 @@ import type { FastifyServerOptions } from "fastify";
 
 /** A validator or a serializer. A validator leaves its reasons in `errors`. */
 type CompiledSchema = ((value: unknown) => unknown) & { readonly errors?: unknown };
-type CompilerFactory = (schemas: unknown, options: unknown) => (route: unknown) => CompiledSchema;
+type CompilerFactory = (schemas: unknown, options: unknown) => (route: { schema: unknown }) => CompiledSchema;
 type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
 
 /**
@@ -17,22 +17,30 @@ type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
  */
 export const fastAjvOptions = { validateSchema: false, code: { optimize: false } } as const;
 
+/** Compiled schemas by their JSON. Many routes have equal schemas, and all servers of a process have the same options. */
+const validators = new Map<string, CompiledSchema>();
+const serializers = new Map<string, CompiledSchema>();
+
 /**
  * Fastify does not convert header names to lower case for a custom compiler, so schemas must name them in lower case.
  */
 export function createLazySchemaController(): SchemaController {
   const compilersFactory = {
-    buildValidator: deferCompilation(AjvCompiler() as CompilerFactory),
-    buildSerializer: deferCompilation(SerializerSelector() as CompilerFactory),
+    buildValidator: deferCompilation(AjvCompiler() as CompilerFactory, validators),
+    buildSerializer: deferCompilation(SerializerSelector() as CompilerFactory, serializers),
   };
   return { compilersFactory } as SchemaController;
 }
 
-function deferCompilation(factory: CompilerFactory): CompilerFactory {
+function deferCompilation(factory: CompilerFactory, cache: Map<string, CompiledSchema>): CompilerFactory {
   return (schemas, options) => (route) => {
     let compiled: CompiledSchema | undefined;
     const run: CompiledSchema = (value) => {
-      compiled ??= factory(schemas, options)(route);
+      if (compiled === undefined) {
+        const key = JSON.stringify(route.schema);
+        compiled = cache.get(key) ?? factory(schemas, options)(route);
+        cache.set(key, compiled);
+      }
       return compiled(value);
     };
     return Object.defineProperty(run, "errors", { get: () => compiled?.errors });
