@@ -1,5 +1,5 @@
 /**
- * The drill of an upgrade and of each way to roll it back (docs/operate/upgrade.md), with the real earlier program and this
+ * The drill of an upgrade and of each way to roll it back (docs/upgrade/README.md#practice-a-rollback), with the real earlier program and this
  * clone's: `upgrade-drill.ts --old PROGRAM`. It prints whether each guarantee held.
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";

@@ -1,4 +1,4 @@
-# Three notaries behind a balancer, on PostgreSQL with failover. Set up as in docs/set-up/several-notaries.md#with-docker-compose.
+# Three notaries behind a balancer, on PostgreSQL with failover. Set up as in docs/set-up/several-notaries.md#run-a-cluster-in-containers.
 name: attestry-cluster
 
 x-container: &container

@@ -1,4 +1,4 @@
-# PostgreSQL on db-1, db-2 and db-3, with failover by Patroni (docs/set-up/several-notaries.md#set-it-up). The same file on each of them; `npm run
+# PostgreSQL on db-1, db-2 and db-3, with failover by Patroni (docs/set-up/several-notaries.md#survive-the-loss-of-a-machine). The same file on each of them; `npm run
 # drill` runs it. What differs, and the passwords, are in the environment:
 #
 #   PATRONI_NAME=db-1  PATRONI_POSTGRESQL_CONNECT_ADDRESS=db-1:5432  PATRONI_RESTAPI_CONNECT_ADDRESS=db-1:8008

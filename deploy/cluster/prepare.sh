@@ -1,5 +1,5 @@
 #!/bin/sh
-# prepare.sh HOST: makes the folder secrets/ for compose.yaml or the chart (docs/set-up/several-notaries.md#prepare).
+# prepare.sh HOST: makes the folder secrets/ for compose.yaml or the chart (docs/set-up/several-notaries.md#run-a-cluster-in-containers).
 set -eu
 host=${1:?give the public host name, such as notary.example.gov}
 case $host in *[!a-z0-9.-]*) echo "$host is not a host name in lower case." >&2 && exit 2 ;; esac

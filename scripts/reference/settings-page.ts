@@ -36,7 +36,7 @@ agency:
 - Each setting is also an option of \`attestry up\`: \`publicUrl\` is \`--public-url\`. Options override environment variables,
   which override the file.
 - A command with \`--data\` takes the notary's address, passphrase file and database from the file.
-- The sections [\`agency\`](../set-up/portal.md#name-your-agency), [\`notices\`](../operate/notices.md), [\`portal\`](../set-up/sign-in.md) and
+- The sections [\`agency\`](../set-up/go-live.md#name-your-agency), [\`notices\`](../operate/operate.md#send-notices-by-email-or-webhook), [\`portal\`](../set-up/sign-in.md) and
   [\`vault\`](../set-up/storage.md#vaultjson) can also be JSON files, such as \`vault.json\`. Write each value in only one place.
 
 ${tables.join("\n")}`;

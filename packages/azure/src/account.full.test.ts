@@ -50,7 +50,7 @@ test("errors show the service's status and code, and nothing else of the request
   for (const [error, message] of [
     [
       blob,
-      "Azure refused (403 AuthorizationFailure). Check the key, or the roles of this machine's identity (docs/set-up/storage.md#credentials-for-azure).",
+      "Azure refused (403 AuthorizationFailure). Check the key, or the roles of this machine's identity (docs/reference/deployment.md#azure-credentials).",
     ],
     [cosmos, "Azure refused (429 Error)."],
     [line, "Azure cannot be reached (ECONNREFUSED)."],

@@ -60,7 +60,7 @@ export function failureOf(error: unknown): ServiceFailure {
 /** Describes a service's failure in one sentence. */
 export function describeFailure(service: string, { status, reason }: ServiceFailure): string {
   if (status === 401 || status === 403)
-    return `${service} refused (${status} ${reason}). Check the key, or the roles of this machine's identity (docs/set-up/storage.md#credentials-for-azure).`;
+    return `${service} refused (${status} ${reason}). Check the key, or the roles of this machine's identity (docs/reference/deployment.md#azure-credentials).`;
   if (status !== undefined) return `${service} refused (${status} ${reason}).`;
   if (!/^(CredentialUnavailable|(Aggregate)?Authentication(Required)?)Error$/.test(reason))
     return `${service} cannot be reached (${reason}).`;

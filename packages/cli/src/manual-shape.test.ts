@@ -31,10 +31,12 @@ test("the guides have at most 35,000 words, and none has more than 1,600", () =>
 });
 
 test("no guide names a version of Attestry", () => {
+  const versions = new Set(read("CHANGELOG.md").match(/(?<=^## )[\d.]+$/gm));
+  const listVersions = (page) => (readProse(page).match(/\d+(\.\d+)+/g) ?? []).filter((number) => versions.has(number));
+
+  assert.ok(versions.has("0.6.0"));
   assert.deepEqual(
-    guides.flatMap((page) =>
-      (readProse(page).match(/(?<![\w.])0\.\d+\.\d+(?!\.?\d)/g) ?? []).map((version) => `${page}: ${version}`),
-    ),
+    guides.filter((page) => listVersions(page).length > 0),
     [],
   );
 });

@@ -86,7 +86,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
     name: "Enclaves and hardware attestation",
     reason: "Recording with attestation has never run on real hardware or services.",
     help: ["record --attest", "doctor --attest", "devices enroll --key"],
-    guides: ["files/hardware-attestation.md"],
+    guides: ["files/hardware-attestation.md", "reference/recordings-reference.md#hardware-attestation"],
   },
   hardwareModules: {
     status: "preview",

@@ -103,6 +103,6 @@ export async function connectProgram(path: string, options: ProgramOptions): Pro
   if (connect !== undefined) return connect(network, options);
   throw new AttestryError(
     "USAGE",
-    "On Corda, your code runs inside the nodes. See docs/develop/contracts.md#on-corda.",
+    "On Corda, your code runs inside the nodes. See docs/reference/ledgers-reference.md#your-code-on-corda.",
   );
 }

@@ -37,7 +37,7 @@ const headingByKind = {
 /** What a backup may lack, and nobody but those who did it can know. */
 const accessActs = "departures, lost passkeys and changes of roles; revoked tokens and keys; revoked disclosures";
 const recordActs = [
-  "lost instruments, from their stamped copies (docs/operate/restore.md#record-a-lost-deed-again)",
+  "lost instruments, from their stamped copies (docs/registers/recorder.md#record-a-lost-deed-again)",
   "nightly exports: deliver the lost ones again, oldest first, and wait until they are processed",
   "shielded names and blacked-out areas; sealed records; erased names and files",
   "revocations, holds, approvals of disposals, court orders, register changes, and changes of rules and officers",

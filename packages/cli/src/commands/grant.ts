@@ -23,7 +23,7 @@ export function configure(command: Command): void {
     "Gives roles in PostgreSQL, or users in SQL Server, exactly the rights that servers and audits need. It takes away " +
       "their other rights on Attestry's tables, and says which. If a role would still have more, for example as a member " +
       "of another role, nothing is changed. It covers the tables that exist, so repeat it after each upgrade " +
-      "(docs/set-up/databases.md).",
+      "(docs/set-up/storage.md#postgresql).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {

@@ -69,7 +69,7 @@ export function configure(command: Command): void {
     )
     .option(
       "--notices <file>",
-      "with --for: a YAML file with the whole notices section, for example for Microsoft 365 OAuth (docs/operate/notices.md#on-azure-or-kubernetes)",
+      "with --for: a YAML file with the whole notices section, for example for Microsoft 365 OAuth (docs/reference/operations.md#on-azure-or-kubernetes)",
     )
     .option("--name <text>", "the agency's name")
     .option("--mail-server <host:port>", "the mail server that sends failure notices")

@@ -21,7 +21,7 @@ export function configure(command: Command): void {
   command
     .description(
       "Gives a new server the keys and settings of one that uses a shared database. They travel in a join file, " +
-        "which is encrypted with the passphrase of the keys. One file serves any number of servers (docs/set-up/several-notaries.md#add-a-notary).",
+        "which is encrypted with the passphrase of the keys. One file serves any number of servers (docs/set-up/several-notaries.md#add-a-server).",
     )
     .argument("<file>", "the join file");
   addOptions(command, flags);

@@ -48,7 +48,7 @@ const approveRulesNotes: readonly string[] = [
 export function configure(command: Command): void {
   command.description(
     "Deploys the contract that stores anchors, and manages who may write to it. Members, writers and logs are changed by a " +
-      "majority of the members: one proposes, others approve. More in docs/trust/ledgers.md#who-may-anchor.",
+      "majority of the members: one proposes, others approve. More in docs/reference/ledgers-reference.md#who-may-anchor.",
   );
   const accountCommand = command
     .command("account")

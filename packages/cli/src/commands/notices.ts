@@ -24,7 +24,7 @@ type Options = OptionsOf<typeof flags> & AdministratorOptions;
 export function configure(command: Command): void {
   command.description(
     "The server notifies the staff on duty when stored data differs from its log, or a check raises a warning. " +
-      "Configure this in the notices section of its settings (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+      "Configure this in the notices section of its settings (docs/operate/operate.md#send-notices-by-email-or-webhook).",
   );
   const testCommand = addAdministratorOptions(command.command("test")).description(
     "Makes the server read those settings again, and send a test notice.",
@@ -41,7 +41,7 @@ async function sendTest({ output }: CommandContext, options: Options): Promise<E
   if (results.length === 0)
     throw new AttestryError(
       "USAGE",
-      "No one is notified: fill in notices in the server's settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+      "No one is notified: fill in notices in the server's settings.yaml (docs/operate/operate.md#send-notices-by-email-or-webhook).",
     );
   const ok = results.every(({ problem }) => problem === undefined);
   output.printJson({ ok, results });

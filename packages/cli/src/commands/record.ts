@@ -43,7 +43,7 @@ const flags = {
   "--keep <size>": "with --store: delete the oldest uploaded recordings above this size, such as 50G",
   "--bandwidth <size>": "with --store: upload limit per second, such as 500k",
   "--max-silence <time>":
-    "how long a live source may be silent before a problem is reported: 12h (docs/files/devices.md#what-a-recorder-reports)",
+    "how long a live source may be silent before a problem is reported: 12h (docs/reference/recordings-reference.md#problems-that-a-device-reports)",
   "--allow-repeats": "with --every: an unchanged answer is no silence, as from a sensor whose value is steady",
   "--health <address>": "serve a status page and metrics: a port, or HOST:PORT",
   ...serverFlag,

@@ -42,7 +42,7 @@ export function configure(command: Command): void {
     "Fixes the data of a stopped server. First it audits the data as it is, and keeps the findings as evidence. Then it " +
       "rebuilds everything that can be derived from the log, keeps each edited row as evidence, and " +
       "names what only a backup can bring back. With --from, it takes only those items from the backup, so nothing newer is lost. " +
-      "It ends with an audit (docs/operate/audit.md#repair-a-notary).",
+      "It ends with an audit (docs/operate/audit.md#repair-a-server).",
   );
   addOptions(command, flags);
   addExamplesHelp(command, {
@@ -125,7 +125,7 @@ function printResult(result: RepairResult, output: Output): void {
       : `Snapshot ${snapshot} does not have it. Try another: --snapshot ${passedOver[0] ?? "N"}.`;
   const isLost = needsBackup.length + findings.length > 0;
   output.line(
-    `${output.style(["red", "bold"], "✗ Not everything was fixed.")} ${isLost ? advice : "See docs/operate/audit.md#what-it-cannot-fix."}`,
+    `${output.style(["red", "bold"], "✗ Not everything was fixed.")} ${isLost ? advice : "See docs/reference/operations.md#what-a-repair-cannot-fix."}`,
   );
   if (canWriteOff.length === 0) return;
   output.line("If no backup has them, these can be written off, all of a register at once. They lose their priority:");

@@ -144,7 +144,7 @@ export function configure(command: Command): void {
   command.description(
     "Creates a data folder from a backup, and audits it. The restored server registers nothing until you reopen it " +
       "with attestry reopen. A planned move skips that step. If the old server is still running, the restore is only a " +
-      "practice run (docs/operate/restore.md#taking-over).",
+      "practice run (docs/reference/recovery.md#taking-over).",
   );
   addCommonOptions(command);
   addRareOptions(command);

@@ -182,7 +182,7 @@ function listMissingSetup({ role, dataDir }: Service): string[] {
   return [
     ...(role === "notary" && !hasNoticeChannel(dataDir)
       ? [
-          'Fill in "notices" in the settings, and restart. Until then, no one is notified of a failure (docs/operate/notices.md#send-notices-by-email-or-webhook).',
+          'Fill in "notices" in the settings, and restart. Until then, no one is notified of a failure (docs/operate/operate.md#send-notices-by-email-or-webhook).',
         ]
       : []),
     ...(process.env["NODE_EXTRA_CA_CERTS"]

@@ -102,7 +102,7 @@ export function configure(command: Command): void {
     },
   ).option(
     "--recover",
-    "replace the revoked passkeys in these positions without their approval; this requires another holder, the recovery key, or 30 days of public notice (docs/operate/office-recovery.md#replace-the-passkeys)",
+    "replace the revoked passkeys in these positions without their approval; this requires another holder, the recovery key, or 30 days of public notice (docs/operate/keys.md#replace-the-passkeys)",
   );
   const dismissCommand = addCommand("dismiss", "Proposes that a person leaves positions, under the register's rules.", {
     "attestry staff dismiss Olga land officer": "the current officers must approve it",

@@ -89,7 +89,7 @@ export function configure(command: Command): void {
       "anchored on a consortium's ledger (docs/trust/ledgers.md#ethereum-besu-or-goquorum)",
     "attestry up --no-ledger": "without anchors",
     "attestry up --database postgres://attestry@db.example/attestry":
-      "the log in PostgreSQL (docs/set-up/databases.md#postgresql)",
+      "the log in PostgreSQL (docs/set-up/storage.md#postgresql)",
     "attestry up --backup-to /mnt/backup --backup-keep 48": "backs up each change within a minute, and keeps two days",
   });
   setAction<Options>(

@@ -29,7 +29,7 @@ const rotateNotes: readonly string[] = [
 const disposeNotes: readonly string[] = [
   "A record whose class has no retention period never becomes due. Nor does an original, while a hold, an open case, " +
     "a disclosure or a longer retention keeps a redacted copy that was created in the portal.",
-  "Days on which the server was off may not count toward the seven (docs/operate/operate.md#clock).",
+  "Days on which the server was off may not count toward the seven (docs/reference/operations.md#clock).",
 ];
 
 export function configure(command: Command): void {

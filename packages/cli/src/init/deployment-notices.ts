@@ -40,5 +40,5 @@ export function findNotices(
 /** A warning if the answers sign in with a password where that is turned off by default. */
 export function findPasswordWarning({ mailServer, mailUser }: CliValues): string | undefined {
   if (mailUser === undefined || !findMailProvider(new URL(String(mailServer)).hostname).oauth) return undefined;
-  return "Microsoft 365 does not accept a password unless your tenant still allows it. For OAuth, use --notices FILE (docs/operate/notices.md#on-azure-or-kubernetes).";
+  return "Microsoft 365 does not accept a password unless your tenant still allows it. For OAuth, use --notices FILE (docs/reference/operations.md#on-azure-or-kubernetes).";
 }

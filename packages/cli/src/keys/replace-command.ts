@@ -150,7 +150,7 @@ async function runReplaceLogKeys({ output }: CommandContext, options: Options): 
 }
 
 const forkWarning =
-  "Start the server only if the thief created those entries. If they are yours, starting it would fork the log, so start a successor (docs/operate/restore.md#a-successor).";
+  "Start the server only if the thief created those entries. If they are yours, starting it would fork the log, so start a successor (docs/reference/recovery.md#a-successor).";
 
 const restartOthersStep = "Restart the other servers of this database: they take the new keys from it.";
 const joinAgainStep =
@@ -199,7 +199,7 @@ async function replaceTimeStamp({ output }: CommandContext, options: Options): P
   output.printJson({ certificates: certificatesPath });
   output.line(sanitize(`Deleted the authority's keys. Earlier stamps need the root in ${certificatesPath}`));
   output.line(
-    "Start the server, and give its new root to those who rely on its stamps (docs/trust/time-stamps.md#use-a-notary-as-an-authority).",
+    "Start the server, and give its new root to those who rely on its stamps (docs/reference/witnesses.md#use-a-server-as-an-authority).",
   );
   return 0;
 }

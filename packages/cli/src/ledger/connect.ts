@@ -38,7 +38,7 @@ export function addConnect(ledger: Command): void {
     .summary("Gives your own program an account that may send, and writes how it reaches the ledger.")
     .description(
       "Gives your own program an account that may send, or an identity on Fabric. Writes its key and connection.json " +
-        "into the folder. The account has no vote, and cannot anchor. More in docs/develop/contracts.md#connect-other-tools.",
+        "into the folder. The account has no vote, and cannot anchor. More in docs/reference/ledgers-reference.md#connect-other-tools.",
     )
     .argument("<folder>", "where to write the files");
   addOptions(command, flags);

@@ -56,7 +56,7 @@ export function checkAmendable(rules: Pick<Rules, "amend" | "officials">, output
   const offices = rules.amend.map((need) => need.join(" or ")).join(" and ");
   const problem = `The rules could never be changed again: that takes different people as ${offices}.`;
   const hint =
-    'Appoint another person, or first list fewer positions under "amend" (docs/registers/make-a-register.md#an-office-with-one-officer).';
+    'Appoint another person, or first list fewer positions under "amend" (docs/reference/registers-reference.md#an-agency-with-one-officer).';
   if (process.stdout.isTTY && !output.json) throw new AttestryError("USAGE", `${problem} ${hint}`);
   output.note(sanitize(`WARNING: ${problem}`));
 }

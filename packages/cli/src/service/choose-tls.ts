@@ -103,7 +103,7 @@ function caddyProxySettings(values: SettingValues, address: string | undefined):
 function caddyAdvice(caddyfile: string): string {
   const instructions =
     process.platform === "win32"
-      ? `caddy run --config ${quotePath(caddyfile)} (as a service: docs/set-up/install.md#the-windows-service)`
+      ? `caddy run --config ${quotePath(caddyfile)} (as a service: docs/reference/deployment.md#the-windows-service)`
       : `add ${caddyfile} to /etc/caddy/Caddyfile, then: systemctl reload caddy`;
   return `Put Caddy in front, with TCP ports 80 and 443 open: ${instructions}`;
 }

@@ -28,7 +28,7 @@ export function planProxySteps(dataDir: string, env: NodeJS.Dict<string> = proce
       encodeProxyFile(variables, { hidesPasswords: true }),
     ),
     createWarningStep(
-      `The service uses this terminal's proxy, except for private addresses and those in NO_PROXY. To change that, edit ${path} (docs/set-up/deploy.md#for-a-service).`,
+      `The service uses this terminal's proxy, except for private addresses and those in NO_PROXY. To change that, edit ${path} (docs/reference/deployment.md#outbound-proxy).`,
     ),
   ];
 }

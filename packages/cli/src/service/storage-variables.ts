@@ -20,7 +20,7 @@ export function planStorageSteps(
   const warnings = listWarnings(dataDir, { ...values, ...settings }).map(createWarningStep);
   if (names.length === 0) return warnings;
   if (settingsFile === undefined || isInstalled() || (keyFile !== undefined && existsSync(keyFile.path))) {
-    const text = `The service does not see this terminal's ${names.join(", ")}. Unless it has such variables of its own, set ${Object.keys(settings).join(", ")} in settings.yaml (docs/set-up/storage.md#backups).`;
+    const text = `The service does not see this terminal's ${names.join(", ")}. Unless it has such variables of its own, set ${Object.keys(settings).join(", ")} in settings.yaml (docs/reference/deployment.md#s3-backups).`;
     return [createWarningStep(text), ...warnings];
   }
   const entries = Object.entries(settings);
@@ -57,7 +57,7 @@ function listWarnings(dataDir: string, values: SettingValues): string[] {
   ].filter(Boolean);
   const warnings = missingSettings.map(
     (setting) =>
-      `The service sees neither this terminal's AWS variables nor your folder .aws. Unless it has variables of its own, set ${setting} (docs/set-up/storage.md#credentials).`,
+      `The service sees neither this terminal's AWS variables nor your folder .aws. Unless it has variables of its own, set ${setting} (docs/reference/deployment.md#s3-credentials).`,
   );
   const usesBlobStorage = [values["backupTo"], values["backupKeys"]].some((location) =>
     /^https?:/i.test(String(location)),

@@ -40,7 +40,7 @@ export function planCopySteps(service: Service): [prepare: ServiceStep[], replac
   if (!isPacked)
     throw new AttestryError(
       "USAGE",
-      "A Windows service needs the installed package, not a clone (docs/set-up/install.md#the-windows-service).",
+      "A Windows service needs the installed package, not a clone (docs/reference/deployment.md#the-windows-service).",
     );
   const { name, dataDir, passphraseFile } = service;
   const installFolder = installFolderOf(name);

@@ -80,7 +80,7 @@ export function printOffices({ party, offices }: StaffMember, output: Output): v
     const advice =
       office.party === party
         ? "Appoint a second holder while it can sign."
-        : "See docs/operate/office-recovery.md#replace-the-passkeys.";
+        : "See docs/operate/keys.md#replace-the-passkeys.";
     output.line(sanitize(`  ${describeNeed(office)} ${advice}`));
   }
 }

@@ -1828,7 +1828,7 @@ export interface Pairing {
   /** Until it is confirmed: the code to compare */
   readonly code?: string;
   readonly endedBy?: "us" | "them" | "renewal";
-  /** What this office has found (docs/trust/witness.md#when-something-is-wrong) */
+  /** What this office has found (docs/reference/witnesses.md#partner-findings) */
   readonly condition?: "working" | "waiting" | "silent" | "refuses" | "shorter" | "rewritten" | "successor" | "other-log" | "outdated" | "memory-lost";
   /** An error's own message */
   readonly problem?: string;

@@ -1,4 +1,4 @@
-/** The recovery of registers' offices (docs/operate/office-recovery.md). No request needs an account. */
+/** The recovery of registers' offices (docs/operate/keys.md#recover-a-position). No request needs an account. */
 import { type RecoveryStatement, recoveryStatementHash } from "../register/recovery-statement.ts";
 import type { RegisterRecovery } from "./api-types.ts";
 import { createSend, type HttpOptions } from "./http.ts";

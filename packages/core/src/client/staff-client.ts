@@ -48,7 +48,7 @@ export interface StaffClient {
   appoint(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;
   /**
    * As `appoint`, but replaces ended passkeys without their approval. Needs the data folder's token,
-   * and a second party or an announcement (docs/operate/office-recovery.md).
+   * and a second party or an announcement (docs/operate/keys.md#recover-a-position).
    * @throws POLICY_FORBIDDEN, POLICY_LEDGER
    */
   recover(register: string, changes: readonly OfficeChange[]): Promise<RulesChange>;

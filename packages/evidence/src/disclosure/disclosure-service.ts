@@ -175,6 +175,6 @@ function checkAddress(address: string, hasMail: boolean): void {
     throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
   if (hasMail) return;
   const message =
-    "The notary has no mail server (docs/operate/notices.md#send-notices-by-email-or-webhook). Leave the address out, and hand the link over.";
+    "The notary has no mail server (docs/operate/operate.md#send-notices-by-email-or-webhook). Leave the address out, and hand the link over.";
   throw new AttestryError("MALFORMED_REQUEST", message);
 }

@@ -171,7 +171,7 @@ export async function readFirstHash(channel: FabricChannel, proofsFrom = 0): Pro
  */
 async function readProofsFromHint(channel: FabricChannel): Promise<string> {
   const newest = configurationNumberOf(await channel.readBlock(await channel.height()), "UNAVAILABLE_LEDGER");
-  return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/trust/ledgers.md#shorten-fabrics-proofs.`;
+  return `proofsFrom must name a configuration block that the peer has; the newest is ${newest}. See docs/reference/ledgers-reference.md#shorten-fabrics-proofs.`;
 }
 
 /** @throws POLICY_LEDGER when the peer has another channel of that name. Nothing was sent then. */

@@ -67,7 +67,7 @@ function encodeProof(anchor: FabricAnchor): Uint8Array {
   } catch (cause) {
     if (!isAttestryError(cause)) throw cause;
     const { configurations } = anchor;
-    const hint = `Set proofsFrom to ${configurations.at(-1)?.number}, as docs/trust/ledgers.md#shorten-fabrics-proofs describes.`;
+    const hint = `Set proofsFrom to ${configurations.at(-1)?.number}, as docs/reference/ledgers-reference.md#shorten-fabrics-proofs describes.`;
     throw ledgerRefusalError(
       "refused",
       `No proof can be made. ${cause.message}${configurations.length > 1 ? ` ${hint}` : ""}`,

@@ -38,7 +38,7 @@ export function listPinWarnings(program: PinnedProgram, now: Date): string[] {
     if (ageDays <= maxAgeDays) return [];
     return [
       `${title} ${version} is old: Attestry chose it on ${pinnedOn}, ${ageDays} days ago. It may lack security fixes. ` +
-        "Use a newer Attestry, or choose a version as docs/trust/networks.md#which-versions-a-new-network-gets says.",
+        "Use a newer Attestry, or choose a version as docs/reference/ledgers-reference.md#which-versions-a-new-network-gets says.",
     ];
   });
 }

@@ -55,7 +55,7 @@ export async function checkNotaryKeyCurrent(
   const note = await notes.read<{ current: string; known: string[] }>(keyNoteName);
   if (note?.known.includes(name) && !keyNames.includes(note.current)) {
     const message =
-      "Another notary of this database has replaced keys/custody.pem. Start that notary first: it shares the new key with the others (docs/set-up/several-notaries.md#keys).";
+      "Another notary of this database has replaced keys/custody.pem. Start that notary first: it shares the new key with the others (docs/reference/deployment.md#shared-keys).";
     throw new AttestryError("USAGE", message);
   }
   if (note?.current !== name) await notes.write(keyNoteName, { current: name, known: keyNames });

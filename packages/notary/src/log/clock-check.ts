@@ -82,7 +82,7 @@ export function createClockCheck(options: ClockCheckOptions): ClockCheck {
   }
 
   function refuse(problem: string, hint: string): never {
-    const error = new AttestryError("FATAL_CLOCK", `${problem} ${hint} (docs/operate/operate.md#clock).`);
+    const error = new AttestryError("FATAL_CLOCK", `${problem} ${hint} (docs/reference/operations.md#clock).`);
     lastRefusal = { error, refusedAt: performance.now() };
     throw error;
   }

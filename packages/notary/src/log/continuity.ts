@@ -227,7 +227,7 @@ export async function hasSignedHead(
 
 const restoreHint =
   "This copy is old, or a fork, so registration has stopped. If a newer copy exists, stop the notary and restore the " +
-  "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/operate/restore.md#a-successor).";
+  "newest copy. Otherwise run attestry reopen --decide to go on with a successor log (docs/reference/recovery.md#a-successor).";
 
 const rehearsalHint =
   "That is expected of a rehearsal, since the office has gone on after its backup. To practice, give this copy a name of " +

@@ -219,7 +219,7 @@ export function nextHeadTime(lastHead: Head | undefined, nowMs: number): number 
   if (lastHead.time - now <= clockToleranceSeconds) return lastHead.time;
   const message =
     `The clock is ${lastHead.time - now} seconds before the last checkpoint. Correct it. If it is right, that checkpoint was signed on a ` +
-    "clock that was ahead: start the notary once with --clock-is-right (docs/operate/operate.md#clock).";
+    "clock that was ahead: start the notary once with --clock-is-right (docs/reference/operations.md#clock).";
   throw new AttestryError("FATAL_CLOCK", message, { data: { now, last: lastHead.time } });
 }
 

@@ -20,7 +20,7 @@ export interface UnconfirmedTime {
 const longGapSeconds = 86_400;
 
 export const confirmClockHint =
-  "If the date is right, start the notary once with --clock-is-right (docs/operate/operate.md#clock).";
+  "If the date is right, start the notary once with --clock-is-right (docs/reference/operations.md#clock).";
 
 const now = (): number => Math.floor(Date.now() / 1000);
 

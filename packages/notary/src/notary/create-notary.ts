@@ -421,7 +421,7 @@ async function assembleNotary(
 
 const serveOnlyHint =
   "The notary serves what it has, and registers nothing. To resume, restore the newest copy and start without --serve-only; if that " +
-  "copy is lost for good, go on with a successor log (docs/operate/restore.md#a-successor).";
+  "copy is lost for good, go on with a successor log (docs/reference/recovery.md#a-successor).";
 
 /** The trust that the notary verifies with: its own keys. */
 function buildOwnTrust(

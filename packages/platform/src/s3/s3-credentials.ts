@@ -86,7 +86,7 @@ async function findCredentials(env: Environment, region: string): Promise<S3Cred
   }
   if (configuredFile) return requireProfile(configuredFile, profile);
   const message =
-    "S3 needs credentials. Name their file in the settings (backupCredentialsFile; for the vault, credentialsFile), or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, run attestry install aws, and on EC2 set AWS_EC2_METADATA_DISABLED=false (docs/set-up/storage.md#credentials).";
+    "S3 needs credentials. Name their file in the settings (backupCredentialsFile; for the vault, credentialsFile), or set AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. For a role, run attestry install aws, and on EC2 set AWS_EC2_METADATA_DISABLED=false (docs/reference/deployment.md#s3-credentials).";
   throw new AttestryError("USAGE", message);
 }
 
@@ -101,7 +101,7 @@ function parseCredentials(source: string, id = "", secret = "", token = ""): S3C
   if (!/^[!-~]+$/.test(accessKeyId) || secretAccessKey === "" || !/^[!-~]*$/.test(sessionToken))
     throw new AttestryError(
       "USAGE",
-      `${source} must have both an access key's id and its secret (docs/set-up/storage.md#credentials).`,
+      `${source} must have both an access key's id and its secret (docs/reference/deployment.md#s3-credentials).`,
     );
   return { accessKeyId, secretAccessKey, sessionToken: sessionToken || undefined, renewAt: Date.now() + fiveMinutesMs };
 }

@@ -212,6 +212,6 @@ function hintOf(response: S3Response): string {
   if (code === "InvalidObjectState") return "The file was moved to an archive class. Restore it there first.";
   if (code.startsWith("KMS.") && !isBusy(response)) return "Check the key in KMS, and the permission to use it.";
   if (status === 403)
-    return "Give the credentials the permissions that docs/set-up/storage.md#credentials lists, and set the encryption that the bucket demands.";
-  return isBusy(response) ? "Try again later." : "Check the endpoint and the region (docs/set-up/storage.md#records).";
+    return "Give the credentials the permissions that docs/reference/deployment.md#s3-credentials lists, and set the encryption that the bucket demands.";
+  return isBusy(response) ? "Try again later." : "Check the endpoint and the region (docs/reference/deployment.md#s3).";
 }

@@ -30,7 +30,7 @@ export const witnessSettings: SettingGroup = {
     publicWitness: {
       flags: "--public-witness <vkey=url...>",
       description:
-        "request this witness's cosignatures at a slow pace, and never wait for it (docs/trust/witness.md#the-pace)",
+        "request this witness's cosignatures at a slow pace, and never wait for it (docs/reference/witnesses.md#request-rate)",
       example: "[witness.example.net+7f80…=https://witness.example.net]",
       format: patternFormat(/^.+=https?:\/\/.+$/, "a verifier key and a URL, with = between them"),
     },
@@ -125,7 +125,7 @@ export const anchoringSettings: SettingGroup = {
         "get time stamps from DigiCert and Sectigo, which see only a hash; a choice in the portal's checklist overrides this",
       question:
         "Shall two public authorities, DigiCert and Sectigo, confirm your records' times? We recommend it: it exposes backdating.\n" +
-        "It is free, and only a hash leaves the agency. Their terms are linked in docs/trust/time-stamps.md#turn-on-the-public-authorities.",
+        "It is free, and only a hash leaves the agency. Their terms are linked in docs/reference/witnesses.md#public-authorities.",
       example: "true",
     },
     tsa: {

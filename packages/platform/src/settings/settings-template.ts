@@ -24,7 +24,7 @@ const heading = `# The settings of this notary (docs/reference/settings.md). Res
 /** For each section its title, and its members with examples. An empty example heads further members. */
 const sections: readonly (readonly [title: string, members: Readonly<Record<string, string>>])[] = [
   [
-    "The agency, as pages and documents name it (docs/set-up/portal.md#name-your-agency)",
+    "The agency, as pages and documents name it (docs/set-up/go-live.md#name-your-agency)",
     {
       agency: "",
       "agency.name": "Kent County",
@@ -35,7 +35,7 @@ const sections: readonly (readonly [title: string, members: Readonly<Record<stri
     },
   ],
   [
-    "Who is told of failures and tampering (docs/operate/notices.md#send-notices-by-email-or-webhook)",
+    "Who is told of failures and tampering (docs/operate/operate.md#send-notices-by-email-or-webhook)",
     {
       notices: "",
       "notices.mail": "",

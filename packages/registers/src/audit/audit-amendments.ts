@@ -58,7 +58,7 @@ export async function* auditAmendments(
           recoveries.push(createAuditLimit("acknowledged-recovery", { version, register, name }));
           continue;
         }
-        const message = `In version ${version} of the rules of "${register}", the operator alone replaced the officers. Ask the former officers whether that was right, and look at each step since. Then somebody else must acknowledge it at /staff/approvals (docs/operate/office-recovery.md#without-a-second-party).`;
+        const message = `In version ${version} of the rules of "${register}", the operator alone replaced the officers. Ask the former officers whether that was right, and look at each step since. Then somebody else must acknowledge it at /staff/approvals (docs/reference/recovery.md#without-a-second-party).`;
         yield { ...finding, code: "officers-replaced", params: { version, register }, message };
       }
     }

@@ -1,4 +1,4 @@
-/** `agency` in the settings, or `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/set-up/portal.md). */
+/** `agency` in the settings, or `DIR/agency.json`: the name, seal and contact that the portal and documents show (docs/set-up/go-live.md#name-your-agency). */
 
 import { readFileSync, statSync } from "node:fs";
 import { dirname, extname, resolve } from "node:path";

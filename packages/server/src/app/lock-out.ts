@@ -128,6 +128,6 @@ function describeEndedPasskeys(people: readonly Person[], { publicUrl }: SignInM
   return (
     `Passkeys work only at ${lastHost}, so this address ends ${ended}. ` +
     `Start ${oldSetting} again. If the name must change, first give each office in the registers a holder with a key file, ` +
-    "who can appoint the others anew (docs/operate/move.md#to-another-address)."
+    "who can appoint the others anew (docs/reference/recovery.md#change-the-url)."
   );
 }

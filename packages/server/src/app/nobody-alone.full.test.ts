@@ -83,7 +83,7 @@ test("every command is played, or only calls routes, or has a reason to be left 
   assert.deepEqual((await listRunnableCommands()).sort(), judged.sort());
 });
 
-// The law does not hold here, as SECURITY.md says. If this fails because it holds now, take the row out there.
+// The law does not hold here, as docs/reference/threat-model.md#the-operator-alone says. If this fails because it holds now, take the row out there.
 test("a restore from before the first appointments passes the audit, and only a newer checkpoint shows it", {
   skip: skipUnlessRelease(),
 }, async (t) => {

@@ -34,7 +34,7 @@ export function readNoticeSection(
   if (text === undefined)
     throw new AttestryError(
       "USAGE_FILE",
-      `${path} does not exist. See docs/operate/notices.md#on-azure-or-kubernetes.`,
+      `${path} does not exist. See docs/reference/operations.md#on-azure-or-kubernetes.`,
     );
   const settings = parseSettingsDocument(text, path, { omitsFileValues: true });
   const refuse = (keyPath: string, problem: string): never => {
@@ -44,7 +44,7 @@ export function readNoticeSection(
   if (names.join() !== "notices")
     refuse(
       names.find((name) => name !== "notices") ?? "",
-      'the file must have the section "notices:", and nothing else. See docs/operate/notices.md#on-azure-or-kubernetes.',
+      'the file must have the section "notices:", and nothing else. See docs/reference/operations.md#on-azure-or-kubernetes.',
     );
   const { mail, webhook } = settings.read("notices", noticeFileSchema);
   if (webhook !== undefined)

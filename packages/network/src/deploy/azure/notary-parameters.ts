@@ -70,7 +70,7 @@ const commonParameters = {
     emptyDefault,
   ),
   notaryImage: stringParameter(
-    "In place of a package: an image with the drivers for Azure and PostgreSQL (docs/set-up/install.md#container).",
+    "In place of a package: an image with the drivers for Azure and PostgreSQL (docs/reference/deployment.md#container-image).",
     emptyDefault,
   ),
   registry: stringParameter(

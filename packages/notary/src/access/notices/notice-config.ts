@@ -1,6 +1,6 @@
 /**
  * `notices` in the settings, or `DIR/notices.json`: the mail server, and where the people on duty are reached
- * (docs/operate/notices.md).
+ * (docs/operate/operate.md).
  */
 
 import { dirname, resolve } from "node:path";
@@ -101,7 +101,7 @@ export const noticeFileSchema: Schema<NoticeFile> = exactObject({
  */
 export function readNoticeSettings(path: string): NoticeConfig {
   const { mail, ...others } =
-    readSettingsSection(path, noticeFileSchema, "See docs/operate/notices.md#send-notices-by-email-or-webhook.") ?? {};
+    readSettingsSection(path, noticeFileSchema, "See docs/operate/operate.md#send-notices-by-email-or-webhook.") ?? {};
   return mail === undefined ? others : { ...others, mail: toMailConfig(mail, dirname(path)) };
 }
 

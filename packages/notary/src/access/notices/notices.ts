@@ -1,4 +1,4 @@
-/** Notifies people by mail or webhook (docs/operate/notices.md). Any feature may use it. */
+/** Notifies people by mail or webhook (docs/operate/operate.md). Any feature may use it. */
 
 import { isIP } from "node:net";
 import { AttestryError } from "@attestry/core";

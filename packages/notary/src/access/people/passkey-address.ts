@@ -12,7 +12,7 @@ export type PasskeyAddress =
   | { readonly page?: undefined; readonly problem: string };
 
 const hint =
-  "Give the notary a host name with HTTPS, and set it as its public address: --public-url https://notary.example.gov (docs/set-up/staff.md#where-passkeys-work).";
+  "Give the notary a host name with HTTPS, and set it as its public address: --public-url https://notary.example.gov (docs/reference/access.md#where-passkeys-work).";
 
 /** @param url the notary's public address */
 export function passkeyAddress(url: string): PasskeyAddress {

@@ -97,7 +97,7 @@ async function checkOwner({ db }: Sql<AnyTables>): Promise<void> {
     await db.deleteFrom("log").where("id", "=", 0).execute(); // matches no row: this only tests the privilege
   } catch (cause) {
     const message =
-      "A repair deletes and replaces rows, which this database user may not do. Give the address of the database's owner (docs/operate/audit.md#repair-a-notary).";
+      "A repair deletes and replaces rows, which this database user may not do. Give the address of the database's owner (docs/operate/audit.md#repair-a-server).";
     throw new AttestryError("USAGE", message, { cause });
   }
 }

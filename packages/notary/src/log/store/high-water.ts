@@ -55,7 +55,7 @@ export function findRegression(
 ): string | undefined {
   if (highWaterMark === undefined) return undefined;
   const advice =
-    "It was cut short or replaced by an older copy. Restore the newest copy; if that is lost for good, go on with a successor log (docs/operate/restore.md#a-successor).";
+    "It was cut short or replaced by an older copy. Restore the newest copy; if that is lost for good, go on with a successor log (docs/reference/recovery.md#a-successor).";
   if (size < highWaterMark.size) return `The log had ${highWaterMark.size} entries and now has ${size}. ${advice}`;
   if (headAtMark?.size === highWaterMark.size && encodeHex(headAtMark.rootHash) === highWaterMark.rootHash)
     return undefined;

@@ -1,5 +1,5 @@
 /**
- * The witness's page for visitors (docs/trust/witness.md#the-page-for-visitors). An office's portal links to it with the tree
+ * The witness's page for visitors (docs/reference/witnesses.md#the-page-for-visitors). An office's portal links to it with the tree
  * that it has shown, and the visitor's browser compares that tree with the last one that this witness cosigned.
  */
 

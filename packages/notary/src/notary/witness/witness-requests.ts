@@ -130,7 +130,7 @@ export async function readVerifierKeys(url: string, signal: AbortSignal): Promis
   const lines = text.split("\n").filter(Boolean);
   if (status === 200 && lines.every((line) => /^\S+$/.test(line)))
     return lines.map((line) => parseVerifierKey(line).text);
-  const message = `${url} shows no keys of a witness. For another program's witness, set "witness" to VKEY=URL (docs/trust/witness.md#run-a-witness-server).`;
+  const message = `${url} shows no keys of a witness. For another program's witness, set "witness" to VKEY=URL (docs/reference/witnesses.md#witness-servers).`;
   throw new AttestryError("NOT_FOUND", message);
 }
 
@@ -208,7 +208,7 @@ const createTooLongError = () => new AttestryError("MALFORMED_REQUEST", "The wit
 const hintByStatus: Readonly<Record<number, string>> = {
   403: " Give its operator the log's current verifier key.",
   404: " Its operator has yet to accept this log (docs/trust/witness.md#run-a-witness-server).",
-  429: " It asks for fewer requests (docs/trust/witness.md#the-pace).",
+  429: " It asks for fewer requests (docs/reference/witnesses.md#request-rate).",
 };
 
 async function readCosignatures(

@@ -1,7 +1,7 @@
 /** What giving rights to a role needs from each kind of database. */
 
 export const missingPrivilegeMessage =
-  "The database user lacks a privilege. Run attestry grant as the database's owner (docs/set-up/databases.md).";
+  "The database user lacks a privilege. Run attestry grant as the database's owner (docs/set-up/storage.md#postgresql).";
 
 /** The roles to give rights to. SQL Server calls them users. */
 export interface GrantRoles {

@@ -108,7 +108,7 @@ export function createSharedTables<DB>(database: Database, schema: DatabaseSchem
     bulkTransaction: transaction,
     awaitReaders: async () => {},
     durably: (action) => action(), // each write resolves once it is durable
-    purge: async () => {}, // docs/set-up/databases.md says how the server handles overwritten data
+    purge: async () => {}, // docs/reference/deployment.md#databases says how the server handles overwritten data
     check: async () => [],
     close: () => database.close(),
   };
@@ -146,7 +146,8 @@ function createNeedsOwnerError(
 ): AttestryError {
   const missingMessage = `The database has no tables yet${name === "log" ? "" : ` for its part "${name}"`}.`;
   const outdatedMessage = `The database's part "${name}" has version ${storedVersion}, and this program needs ${migrations.length}.`;
-  const guide = storedVersion === 0 ? "docs/set-up/databases.md" : "docs/operate/upgrade.md#migrate-a-shared-database";
+  const guide =
+    storedVersion === 0 ? "docs/set-up/storage.md#postgresql" : "docs/operate/upgrade.md#migrate-a-shared-database";
   const message = `${storedVersion === 0 ? missingMessage : outdatedMessage} Start a notary once as the database's owner, then run attestry grant (${guide}).`;
   return new AttestryError("USAGE", message, { cause, data: { found: storedVersion, known: migrations.length } });
 }

@@ -45,7 +45,7 @@ export const endSilentSessionsSql = `
   SELECT @mayEnd`;
 
 const missingPermissionsWarning =
-  "this database user may not end a frozen notary's sessions, so such a notary would stop the others: grant it the permissions in docs/set-up/several-notaries.md#when-a-notary-falls-silent";
+  "this database user may not end a frozen notary's sessions, so such a notary would stop the others: grant it the permissions in docs/reference/deployment.md#when-a-server-stops-responding";
 
 /** @param hasPeers whether other notaries are running; a notary that is alone needs no permissions */
 export function watchSilentSessions(

@@ -106,7 +106,7 @@ function hintFor(error: unknown, sqlError: number | undefined): string | undefin
   }
   if (sqlError === undefined) {
     return code === "EFEDAUTH" || error instanceof AggregateError
-      ? "Entra ID returned no token for the database. docs/set-up/storage.md#credentials-for-azure lists where this program's identity is read from."
+      ? "Entra ID returned no token for the database. docs/reference/deployment.md#azure-credentials lists where this program's identity is read from."
       : undefined;
   }
   if (sqlError === 18452)

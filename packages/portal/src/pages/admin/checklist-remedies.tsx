@@ -37,10 +37,10 @@ const settingsByCode: Partial<Record<ChecklistCode, string>> = {
 
 const manualHrefByCheck: Partial<Record<ChecklistItem["check"], string>> = {
   https: "/manual/deploy#behind-a-proxy",
-  recovery: "/manual/office-recovery#make-the-recovery-key",
-  "time-stamps": "/manual/time-stamps#turn-on-the-public-authorities",
+  recovery: "/manual/keys#create-the-recovery-key",
+  "time-stamps": "/manual/trust#turn-on-the-public-authorities",
   witnesses: "/manual/witness#pair",
-  notices: "/manual/notices#send-notices-by-email-or-webhook",
+  notices: "/manual/operate#send-notices-by-email-or-webhook",
   backup: "/manual/backup#turn-it-on",
   restore: "/manual/backup#practice",
   "trust-file": "/manual/trust",
@@ -58,7 +58,7 @@ export function Remedy(props: ChecklistItemProps): VNode {
   const { check, code, result } = item;
   const isUnresolved = result !== "pass";
   const manualHref = code.startsWith("backup-lock-")
-    ? "/manual/storage#a-backup-stays-locked"
+    ? "/manual/deployment#a-backup-stays-locked"
     : manualHrefByCheck[check];
   const areStampsOn = code === "outside-time-on" || code === "outside-time-failing";
   const toAction = (job: () => Promise<unknown>) => () => job().then(() => "");

@@ -1,6 +1,6 @@
 /**
  * The way back for a register whose offices cannot change, because a passkey that must approve has ended
- * (docs/operate/office-recovery.md). The notary and the audit judge it by the same functions.
+ * (docs/operate/keys.md#recover-a-position). The notary and the audit judge it by the same functions.
  */
 import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";

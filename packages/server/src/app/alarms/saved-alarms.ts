@@ -81,7 +81,7 @@ export function hintOfAlarm({ kind }: Alarm): string {
 }
 
 const ledgerHint =
-  "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/operate/restore.md#a-successor).";
+  "Restore a backup that has the ledger's newest steps; the server's log says why they cannot be read back (docs/reference/recovery.md#a-successor).";
 
 const repairHint =
-  "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/operate/audit.md#repair-a-notary).";
+  "Save the audit's report at /admin/audit first. Then stop the notary, and run attestry repair (docs/operate/audit.md#repair-a-server).";

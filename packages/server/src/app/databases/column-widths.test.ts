@@ -43,7 +43,7 @@ test("the widths are those of SQL Server's tables, and every key fits its index"
       columns.reduce((sum, column) => sum + bytesOf(`${table}.${column}`), 0) > maxBytes,
   );
   assert.ok(keys.length > 50);
-  // An anchor's row is no event. docs/set-up/databases.md states its limit.
+  // An anchor's row is no event. docs/set-up/storage.md#postgresql states its limit.
   assert.deepEqual(
     tooWide.map(({ table }) => table),
     ["anchor"],

@@ -140,7 +140,7 @@ async function appendKeyChange(
   const oldKeys = await openLogKeys(keys, { passphrase: options.passphrase, create: false });
   const { keyChanges = [] } = oldKeys;
   if (keyChanges.length >= maxKeyChanges) {
-    const message = `The log's keys were replaced ${maxKeyChanges} times, which is the most. Start a successor log (docs/operate/restore.md#a-successor).`;
+    const message = `The log's keys were replaced ${maxKeyChanges} times, which is the most. Start a successor log (docs/reference/recovery.md#a-successor).`;
     throw new AttestryError("POLICY_TOO_LARGE", message);
   }
   const newKeys = await prepareKeys(keys, options.passphrase);

@@ -56,7 +56,7 @@ const pairingSchema = defineResource("Pairing", "Another office that vouches for
   endedBy: Type.Optional(Type.Enum(["us", "them", "renewal"])),
   condition: Type.Optional(
     Type.Enum(partnerConditions, {
-      description: "What this office has found (docs/trust/witness.md#when-something-is-wrong)",
+      description: "What this office has found (docs/reference/witnesses.md#partner-findings)",
     }),
   ),
   problem: Type.Optional(Type.String({ description: "An error's own message" })),

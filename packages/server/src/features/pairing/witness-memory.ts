@@ -57,7 +57,7 @@ type Row = AccessRow<"witnessed_logs">;
 export const createOutdatedMemoryError = (): AttestryError =>
   new AttestryError(
     "UNAVAILABLE_LOG",
-    "This server may have lost its record of what it cosigned, so it cosigns no more with these keys. Its administrator must pair it again (docs/trust/witness.md#when-something-is-wrong).",
+    "This server may have lost its record of what it cosigned, so it cosigns no more with these keys. Its administrator must pair it again (docs/reference/witnesses.md#partner-findings).",
   );
 
 export const parseHead = (note: string): WitnessedHead => ({ ...parseCheckpoint(parseNote(note).text), note });

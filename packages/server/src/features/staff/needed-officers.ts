@@ -11,7 +11,7 @@ export interface OfficeSituation {
   readonly hasRecoveryKey: boolean | undefined;
 }
 
-/** Follows the rules of `recoverOffices` (docs/operate/office-recovery.md). */
+/** Follows the rules of `recoverOffices` (docs/operate/keys.md#recover-a-position). */
 export function judgeNeed(
   { rules, endedPasskeys, hasRecoveryKey }: OfficeSituation,
   party: RegisterParty,

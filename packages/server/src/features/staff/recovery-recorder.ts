@@ -32,7 +32,7 @@ export function createRecoveryRecorder(
       if (addresses.length > 0 && notices?.listChannels().includes("mail") !== true)
         throw new AttestryError(
           "POLICY_FORBIDDEN",
-          "The former holders must be told by email, and the server has no mail server. Set one up (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+          "The former holders must be told by email, and the server has no mail server. Set one up (docs/operate/operate.md#send-notices-by-email-or-webhook).",
         );
       await tell(
         addresses,

@@ -54,7 +54,7 @@ export const appointmentsBody = Type.Object(
     isRecovery: Type.Optional(
       Type.Boolean({
         description:
-          "Replaces ended passkeys whose approval is needed (docs/operate/office-recovery.md#replace-the-passkeys). Only with the data folder's token. Until a second party has approved, or the announcement has run, it is refused with a `fault` such as `announced`",
+          "Replaces ended passkeys whose approval is needed (docs/operate/keys.md#replace-the-passkeys). Only with the data folder's token. Until a second party has approved, or the announcement has run, it is refused with a `fault` such as `announced`",
       }),
     ),
   },

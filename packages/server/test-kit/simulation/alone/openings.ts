@@ -42,7 +42,7 @@ export const restoreBeforeObjection: Opening = async (scene) => {
   await goBack(scene, backup);
 };
 
-/** The holders' passkeys do not work at the new address, not even for an objection. SECURITY.md admits that. */
+/** The holders' passkeys do not work at the new address, not even for an objection. docs/reference/threat-model.md#the-operator-alone admits that. */
 export const changeAddress: Opening = async ({ county, operator, person }) => {
   await operator.restart(otherAddress);
   await person.takeAccounts();

@@ -36,10 +36,8 @@ export const commandsByReason: Readonly<Record<string, readonly string[]>> = {
   "They make another notary, or write settings for a start, which is played.": named("demo init"),
   "They start and stop the notary, which is played.": below("service", "install start status stop uninstall"),
   "They give another process what the operator has already: the keys, and the database.": named("grant join"),
-  "A witness only cosigns. SECURITY.md says what a restore can hide without one.": [
-    "witness",
-    ...below("witness", "accept add remove"),
-  ],
+  "A witness only cosigns. docs/reference/threat-model.md#the-operator-alone says what a restore can hide without one.":
+    ["witness", ...below("witness", "accept add remove")],
   "They change a ledger. The notary takes no rules from one, and decides each of its steps again.": [
     ...below("ledger", "account approve approve-rules chaincode cordapp deploy propose resign rotate-log-key"),
     ...below("ledger", "connect status trial trust"),

@@ -24,15 +24,15 @@ const hints: readonly (readonly [reply: RegExp, hint: string])[] = [
   ],
   [
     /mailbox logon failure/i,
-    'This login cannot open the mailbox. Check "user" and "from". With "oauth", the application needs full access to that mailbox: Add-MailboxPermission (docs/operate/notices.md#microsoft-365).',
+    'This login cannot open the mailbox. Check "user" and "from". With "oauth", the application needs full access to that mailbox: Add-MailboxPermission (docs/reference/operations.md#microsoft-365).',
   ],
   [
     /SmtpClientAuthentication is disabled/i,
-    "Turn on SMTP AUTH for the mailbox, or use a relay (docs/operate/notices.md#microsoft-365).",
+    "Turn on SMTP AUTH for the mailbox, or use a relay (docs/reference/operations.md#microsoft-365).",
   ],
   [
     /basic authentication is (disabled|not supported)|^\d+[ -]5\.7\.30\b/i,
-    'Passwords are turned off for this mailbox. Use "oauth", or a relay (docs/operate/notices.md#microsoft-365).',
+    'Passwords are turned off for this mailbox. Use "oauth", or a relay (docs/reference/operations.md#microsoft-365).',
   ],
   [/^\d+[ -]5\.7\.57\b/, 'It needs a login: set "oauth", or "user" and "passwordFile".'],
   [/^\d+[ -]5\.7\.(54\b|64\b|1\b.*relay)/i, "Ask its administrator to allow this machine to send to that address."],
@@ -47,7 +47,7 @@ const hints: readonly (readonly [reply: RegExp, hint: string])[] = [
 const loginHints = {
   password: 'Check "user" and "passwordFile".',
   oauth:
-    "The application needs permission to use the mailbox, and the mailbox needs SMTP turned on (docs/operate/notices.md#microsoft-365).",
+    "The application needs permission to use the mailbox, and the mailbox needs SMTP turned on (docs/reference/operations.md#microsoft-365).",
 };
 
 const codesPattern = /^(\d{3})(?:[ -]#?([245]\.\d{1,3}\.\d{1,3}))?/;

@@ -9,7 +9,7 @@ import type { Head } from "../log-store.ts";
 import type { LogSql } from "./log-sql-dialect.ts";
 
 const recoveryHint =
-  "Restore the newest copy: the server that failed may still have it. If it is lost for good, go on with a successor log (docs/operate/restore.md#a-successor).";
+  "Restore the newest copy: the server that failed may still have it. If it is lost for good, go on with a successor log (docs/reference/recovery.md#a-successor).";
 
 /** The error message for a negative size in the row of `log`. */
 export function describeLoss(size: number): string {

@@ -91,7 +91,7 @@ function PeopleSection({
       <p>{words.intro}</p>
       {passkeyPage === undefined && (
         <p class="member__warning">
-          {words.noPasskeys} <a href="/manual/staff#where-passkeys-work">{words.passkeysHelpLink}</a>
+          {words.noPasskeys} <a href="/manual/access#where-passkeys-work">{words.passkeysHelpLink}</a>
         </p>
       )}
       {passkeyPage !== undefined && new URL(passkeyPage).hostname === "localhost" && <p>{words.localhostOnly}</p>}

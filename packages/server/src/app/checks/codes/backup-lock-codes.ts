@@ -10,19 +10,19 @@ const subject = "the backup is not kept locked";
 export const backupLockCodes: Readonly<Record<BackupLockCode, CodeDefinition>> = {
   "backup-lock-refused": warn(subject, ({ problem }) => [
     `The backup's locks could not be read or extended. Once they expire, the backup can be deleted. ${problem}`,
-    "Allow s3:GetBucketObjectLockConfiguration, s3:GetObjectRetention and s3:PutObjectRetention. The next snapshot tries again (docs/set-up/storage.md#credentials).",
+    "Allow s3:GetBucketObjectLockConfiguration, s3:GetObjectRetention and s3:PutObjectRetention. The next snapshot tries again (docs/reference/deployment.md#s3-credentials).",
   ]),
   "backup-lock-partial": warn(subject, () => [
     "The backup's bucket has Object Lock, but not all files of the backup get a lock.",
-    "Give the bucket a default retention. If backupKeys is set, both locations need one (docs/set-up/storage.md#a-backup-stays-locked).",
+    "Give the bucket a default retention. If backupKeys is set, both locations need one (docs/reference/deployment.md#a-backup-stays-locked).",
   ]),
   "backup-lock-behind": warn(subject, () => [
     "Some of the backup's locks have not been extended in time.",
-    "Each snapshot extends more of them. If this warning persists, lower backupEvery, or lengthen the bucket's default retention (docs/set-up/storage.md#a-backup-stays-locked).",
+    "Each snapshot extends more of them. If this warning persists, lower backupEvery, or lengthen the bucket's default retention (docs/reference/deployment.md#a-backup-stays-locked).",
   ]),
   "backup-lock-fixed": warn(subject, () => [
     "The backup's locks cannot be extended. The container's policy counts from the first snapshot, and then the backup can be deleted.",
-    "Back up to a new folder before then, or keep a copy that another machine fetches (docs/set-up/storage.md#backups-in-blob-storage).",
+    "Back up to a new folder before then, or keep a copy that another machine fetches (docs/reference/deployment.md#backups-in-blob-storage).",
   ]),
 };
 

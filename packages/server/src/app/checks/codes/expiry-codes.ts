@@ -40,7 +40,7 @@ export const expiryCodes: Readonly<Record<ExpiryCode, CodeDefinition>> = {
     "stamps",
     "the time stamps' certificate",
     () => "The time stamp authority's certificate",
-    "Run attestry key replace time-stamp, and publish the new root (docs/operate/keys.md#other-keys).",
+    "Run attestry key replace time-stamp, and publish the new root (docs/reference/recovery.md#other-keys).",
   ),
   ...defineExpiry(
     "stamp-root",

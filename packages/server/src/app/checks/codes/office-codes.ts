@@ -85,13 +85,13 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     "Appoint another at /admin/people. On a ledger, a position whose only key is lost can never be filled again (docs/set-up/staff.md#appoint-an-officer).",
   ]),
   "members-awaited": warn("a register waits for the ledger's other members", ({ about, problem = "" }) => [
-    `The register "${about}" waits for other members of its ledger (docs/trust/ledgers.md#change-rules-or-officers).`,
+    `The register "${about}" waits for other members of its ledger (docs/reference/ledgers-reference.md#change-rules-or-officers).`,
     `Ask them to approve. ${problem}`, // The problem ends with their command, so nothing may follow it.
   ]),
   "recovery-key-set": pass(({ about }) => `The register "${about}" has a recovery key.`),
   "recovery-key-missing": toDo(({ about }) => [
     `The register "${about}" has no recovery key. If its officers lose their passkeys, its work stops for 30 days.`,
-    "An officer creates one at /staff/approvals, and prints it for the safe (docs/operate/office-recovery.md#make-the-recovery-key).",
+    "An officer creates one at /staff/approvals, and prints it for the safe (docs/operate/keys.md#create-the-recovery-key).",
   ]),
   "recovery-announced": fail(
     "a register's officers are to be replaced without their approval",
@@ -113,7 +113,7 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
     "the operator alone has replaced a register's officers",
     ({ about }) => [
       `The operator alone has replaced the officers of "${about}", and no one else has acknowledged it.`,
-      "Every audit fails until someone does, at /staff/approvals (docs/operate/office-recovery.md#without-a-second-party).",
+      "Every audit fails until someone does, at /staff/approvals (docs/reference/recovery.md#without-a-second-party).",
     ],
     { hasOwnNotice: true },
   ),
@@ -125,11 +125,11 @@ export const officeCodes: Readonly<Record<OfficeCode, CodeDefinition>> = {
   "outside-time-configured": pass(() => "The server asks the time stamp authorities that its settings name."),
   "outside-time-missing": toDo(({ names = [] }) => [
     "No time stamp authority confirms the records' times.",
-    `Turn on time stamps from ${names.join(" and ")} at /admin. Only a hash leaves the agency (docs/trust/time-stamps.md#turn-on-the-public-authorities).`,
+    `Turn on time stamps from ${names.join(" and ")} at /admin. Only a hash leaves the agency (docs/trust/trust.md#turn-on-the-public-authorities).`,
   ]),
   "outside-time-failing": unknown(({ problem }) => [
     `The server could not get a time stamp. ${problem}`,
-    "Let the server reach the authorities on port 80 (docs/trust/time-stamps.md#turn-on-the-public-authorities).",
+    "Let the server reach the authorities on port 80 (docs/trust/trust.md#turn-on-the-public-authorities).",
   ]),
   "trust-published": pass(({ about }) => `The fingerprint of the trust file at ${about} has been announced.`),
   "trust-unpublished": toDo(() => [

@@ -55,7 +55,7 @@ export const partnerCodes: Readonly<Record<PartnerCode, CodeDefinition>> = {
     "a partner agency has rewritten its log",
     ({ about }) => [
       `${about} has signed a history that contradicts the one that this agency has cosigned.`,
-      "Tell the head of your agency. The evidence is in the record of actions (docs/trust/witness.md#when-something-is-wrong). The alarm lasts until you end the pairing or, for a former partner, acknowledge it.",
+      "Tell the head of your agency. The evidence is in the record of actions (docs/reference/witnesses.md#partner-findings). The alarm lasts until you end the pairing or, for a former partner, acknowledge it.",
     ],
     { runsBeforeNotice: 1 },
   ),

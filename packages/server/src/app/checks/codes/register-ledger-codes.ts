@@ -36,6 +36,6 @@ export const registerLedgerCodes: Readonly<Record<RegisterLedgerCode, CodeDefini
   ]),
   "register-ledger-other-rules": fail("a register's ledger has other rules", ({ about, problem }) => [
     `The ledger of the register "${about}" has other rules or officers than the server. ${problem}`,
-    "Ask the ledger's members what they have approved, and whether the server or the ledger was restored. See docs/trust/ledgers.md#change-rules-or-officers.",
+    "Ask the ledger's members what they have approved, and whether the server or the ledger was restored. See docs/reference/ledgers-reference.md#change-rules-or-officers.",
   ]),
 };

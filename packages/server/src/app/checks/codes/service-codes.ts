@@ -47,7 +47,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "notary-ready": pass(() => "The server accepts registrations."),
   "notary-unready": fail("nothing is registered", ({ problem }) => [
     `Nothing is registered: ${problem}`,
-    "See docs/operate/operate.md#when-something-is-wrong.",
+    "See docs/operate/operate.md#troubleshooting.",
   ]),
   "notary-closed": warn("the server is closed", ({ problem = "" }) => [problem, "See docs/operate/restore.md#reopen."]),
   "takeover-waiting": warn("this copy has not taken over yet", () => [
@@ -90,7 +90,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
     "stored data needs repair",
     () => [
       "The server says that its stored data needs repair.",
-      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the server, and run attestry repair (docs/operate/audit.md#repair-a-notary).",
+      "attestry status lists it. Save the audit's report at /admin/audit first. Then stop the server, and run attestry repair (docs/operate/audit.md#repair-a-server).",
     ],
     { hasOwnNotice: true },
   ),
@@ -152,7 +152,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   "anchors-waiting": unknown(({ about }) => [`${about} has no final anchor yet.`]),
   "anchors-missing": toDo(() => [
     "No independent ledger or authority confirms the log's age.",
-    "Turn on time stamps at /admin (docs/trust/time-stamps.md#turn-on-the-public-authorities), or add a ledger (docs/trust/ledgers.md).",
+    "Turn on time stamps at /admin (docs/trust/trust.md#turn-on-the-public-authorities), or add a ledger (docs/trust/ledgers.md).",
   ]),
   "anchors-failing": warn(
     "a ledger or time stamp authority fails",
@@ -177,13 +177,13 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ),
   "fees-high": warn("a ledger's fees are above your limit", ({ about, problem }) => [
     `${about}: ${problem}`,
-    "Anchors and register changes wait, and resume automatically when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the server (docs/trust/ledgers.md#fees).",
+    "Anchors and register changes wait, and resume automatically when fees fall. To pay more, raise maxGasPrice in settings.yaml, and restart the server (docs/reference/ledgers-reference.md#fees).",
   ]),
   "ledger-rate-limit": warn(
     "a ledger's node limits the server's calls",
     ({ about, problem }) => [
       `${about}: ${problem}`,
-      "Ask the node's provider for a higher rate limit, or anchor less often (docs/trust/ledgers.md#use-several-nodes).",
+      "Ask the node's provider for a higher rate limit, or anchor less often (docs/reference/ledgers-reference.md#use-several-nodes).",
     ],
     afterHalfAnHour,
   ),
@@ -202,7 +202,7 @@ export const serviceCodes: Readonly<Record<ServiceCode, CodeDefinition>> = {
   ]),
   "notices-missing": toDo(() => [
     "No one is told when stored data is tampered with, or a backup fails.",
-    "Set up a mail server under notices in settings.yaml (docs/operate/notices.md#send-notices-by-email-or-webhook).",
+    "Set up a mail server under notices in settings.yaml (docs/operate/operate.md#send-notices-by-email-or-webhook).",
   ]),
   "notices-stuck": fail("notices cannot be delivered", ({ problem }) => [
     `Notices cannot be delivered. ${problem}`,

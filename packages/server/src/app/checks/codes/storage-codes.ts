@@ -27,7 +27,7 @@ export type StorageCode =
 const describeSpace = ({ about, freeMegabytes = 0 }: Facts): string =>
   `${about} has ${(freeMegabytes / 1000).toFixed(1)} GB free.`;
 const spaceAdvice =
-  "Enlarge the disk. Delete only what docs/operate/operate.md#the-disk-is-almost-full-what-can-i-delete lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
+  "Enlarge the disk. Delete only what docs/reference/operations.md#what-you-can-delete lists, and never a backup's files by hand. Nothing can be stored on a full disk.";
 const backupsAdvice =
   "The server backs itself up if settings.yaml has backupTo, and backupEvery is not off. Restart it after a change (docs/operate/backup.md#turn-it-on).";
 const trialAdvice =
@@ -84,7 +84,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ]),
   "rotation-due": warn("the security log is large", ({ about }) => [
     `${about} is larger than 200 MB.`,
-    "Rotate it (docs/operate/operate.md#retention).",
+    "Rotate it (docs/operate/operate.md#keep-the-security-log).",
   ]),
   "backup-recent": pass(({ time, count }) =>
     count === undefined
@@ -93,7 +93,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "backup-lagging": warn("the backup is behind", ({ time, count, problem }) => [
     `Changes since ${time}, ${count} seconds ago, may not be in the backup. ${problem ?? "The backup has not caught up yet."}`,
-    "Check the backup's storage, and the connection to it. The server keeps trying, and catches up automatically (docs/operate/backup.md#when-something-is-wrong).",
+    "Check the backup's storage, and the connection to it. The server keeps trying, and catches up automatically (docs/operate/backup.md#troubleshooting).",
   ]),
   "backup-copying": warn(
     "stored files are still being copied to the backup",
@@ -136,7 +136,7 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   ),
   "backup-failed": fail("the backup failed", ({ problem, time }) => [
     `The backup of ${time} failed. ${problem}`,
-    'Fix that. The server tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/operate/backup.md#when-something-is-wrong).',
+    'Fix that. The server tries again every ten minutes; to try now, choose "Back up now" at /admin (docs/operate/backup.md#troubleshooting).',
   ]),
   "restore-tried": pass(({ time }) => `A backup was restored and audited on trial at ${time}.`),
   "restore-untried": toDo(() => ["No backup has been restored on trial.", trialAdvice]),
@@ -197,16 +197,16 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
   "replicas-synchronous": pass(() => "A receipt is issued only after a replica of the database has the entry."),
   "replicas-asynchronous": warn("a failover of the database can lose entries", ({ names = [] }) => [
     `PostgreSQL waits for none of its replicas: ${names.join(", ")}. If one takes over, the newest entries can be lost.`,
-    "Name the replicas, and nothing else, in synchronous_standby_names (docs/set-up/databases.md#failover).",
+    "Name the replicas, and nothing else, in synchronous_standby_names (docs/reference/deployment.md#postgresql-failover).",
   ]),
   "replicas-unknown": unknown(() => [
     "PostgreSQL's synchronous_standby_names also covers a receiver that is not a replica, so PostgreSQL may not wait for any replica.",
-    "Name only the replicas there, or grant pg_monitor to the server's login (docs/set-up/databases.md#failover).",
+    "Name only the replicas there, or grant pg_monitor to the server's login (docs/reference/deployment.md#postgresql-failover).",
   ]),
   "ffmpeg-present": pass(() => "ffmpeg has redacted a trial frame."),
   "ffmpeg-missing": toDo(() => [
     "The stored files include recordings, and none can be redacted without the program ffmpeg.",
-    "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/set-up/install.md#container).",
+    "Install it: apt-get install ffmpeg. Build a container's image without FFMPEG=no (docs/reference/deployment.md#container-image).",
   ]),
   "ffmpeg-unusable": toDo(({ problem }) => [
     `The installed ffmpeg could not redact a trial frame, so no video can be redacted. ${problem}`,

@@ -117,7 +117,7 @@ const signerSchema = (title: string) =>
     { title, ...allowsExtraMembers },
   );
 
-/** The members of the report that most programs read. docs/files/verify.md has the others. */
+/** The members of the report that most programs read. docs/reference/verdicts.md has the others. */
 export const verdictSchema = Type.Object(
   {
     verdict: {
