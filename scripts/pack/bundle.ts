@@ -6,7 +6,15 @@
 import { cpSync, existsSync, readFileSync, statSync } from "node:fs";
 import { basename, dirname, extname, join, relative } from "node:path";
 import { fileURLToPath, pathToFileURL } from "node:url";
-import { build, type OutputChunk, type Plugin, type PluginContext } from "rolldown";
+import {
+  type CodeSplittingGroup,
+  type OutputChunk,
+  type OutputOptions,
+  type Plugin,
+  type PluginContext,
+  type RolldownOutput,
+  rolldown,
+} from "rolldown";
 
 export interface BundleOptions {
   readonly root: string;
@@ -15,29 +23,82 @@ export interface BundleOptions {
   /** Packages that are not bundled. */
   readonly external: readonly string[];
   readonly folder: string;
+  /** Source files that must load quickly, in the order in which a program loads them. */
+  readonly startup?: readonly string[];
 }
 
 /** Returns the paths of the bundled modules, and of the single files that were copied beside them. */
-export async function bundle({ root, entries, external, folder }: BundleOptions): Promise<string[]> {
+export async function bundle({ root, entries, external, folder, startup = [] }: BundleOptions): Promise<string[]> {
   const copiedFiles: string[] = [];
-  const { output } = await build({
+  await using bundler = await rolldown({
     cwd: root,
     platform: "node",
     logLevel: "warn",
     input: { ...entries },
     external: [...external],
     plugins: [includeReferencedFiles(root, folder, copiedFiles), includeSubpathImports],
-    output: {
-      dir: folder,
-      format: "esm",
-      entryFileNames: "[name].js",
-      chunkFileNames: "[name]-[hash].js",
-      // JSDoc is left out: comments are a third of the text that each start reads.
-      comments: { legal: true, annotation: true, jsdoc: false },
-    },
   });
-  const chunks = output.filter((file): file is OutputChunk => file.type === "chunk");
-  return [...chunks.flatMap((chunk) => chunk.moduleIds), ...copiedFiles];
+  const options: OutputOptions = {
+    dir: folder,
+    format: "esm",
+    entryFileNames: "[name].js",
+    chunkFileNames: "[name]-[hash].js",
+    // JSDoc is left out: comments are a third of the text that each start reads.
+    comments: { legal: true, annotation: true, jsdoc: false },
+  };
+
+  const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, root);
+  const chunks = chunksOf(await bundler.write({ ...options, codeSplitting: { groups } }));
+  return [...chunks.flatMap((chunk) => chunk.moduleIds), ...new Set(copiedFiles)];
+}
+
+function chunksOf({ output }: RolldownOutput): OutputChunk[] {
+  return output.filter((file) => file.type === "chunk");
+}
+
+/**
+ * Groups the modules that the startup files load into a few chunks. By itself, the bundler splits `attestry verify` into
+ * 150 files, and Node takes longer to find and link them than to verify. The modules that `core` can load get separate
+ * chunks, since browsers import those too.
+ */
+function groupStartupModules(
+  chunks: readonly OutputChunk[],
+  startup: readonly string[],
+  root: string,
+): CodeSplittingGroup[] {
+  const coreEntries = chunks.filter(
+    ({ isEntry, facadeModuleId }) => isEntry && facadeModuleId?.startsWith(join(root, "packages/core")),
+  );
+  const coreModules = listModules(chunks, coreEntries, ["imports", "dynamicImports"]);
+
+  // A module belongs to the first group that matches it.
+  return startup.flatMap((path) => {
+    const name = basename(path, ".ts");
+    const modules = listModules(
+      chunks,
+      chunks.filter(({ moduleIds }) => moduleIds.includes(path)),
+      ["imports"],
+    );
+    return [
+      { name: `${name}-core`, test: (id: string) => modules.has(id) && coreModules.has(id) },
+      { name, test: (id: string) => modules.has(id) },
+    ];
+  });
+}
+
+/** The modules of the `first` chunks, and of all chunks that they load through these kinds of import. */
+function listModules(
+  chunks: readonly OutputChunk[],
+  first: readonly OutputChunk[],
+  kinds: readonly ("imports" | "dynamicImports")[],
+): Set<string> {
+  const loaded = new Set(first);
+  // The loop also visits the chunks that it adds.
+  for (const importer of loaded) {
+    const names = kinds.flatMap((kind) => importer[kind]);
+    for (const chunk of chunks) if (names.includes(chunk.fileName)) loaded.add(chunk);
+  }
+  return new Set([...loaded].flatMap(({ moduleIds }) => moduleIds));
 }
 
 /**

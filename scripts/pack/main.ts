@@ -72,7 +72,11 @@ async function build(folder: string): Promise<void> {
   execFileSync(process.execPath, [join(root, "packages/portal/build.ts"), "--if-needed"], { stdio: ["ignore", 2, 2] });
   execFileSync(process.execPath, [join(root, "packages/demo/build.ts")], { stdio: ["ignore", 2, 2] });
   const entries = { main: join(cliFolder, "src/main.ts"), library: libraryEntry, ...listCoreEntries() };
-  const modules = await bundle({ root, entries, external: listAddOnLibraries(), folder });
+  // main.ts imports the first of these, and then enables the compile cache for the others.
+  const startup = ["settings/home-folder.ts", "program.ts", "commands/verify.ts"].map((name) =>
+    join(cliFolder, "src", name),
+  );
+  const modules = await bundle({ root, entries, external: listAddOnLibraries(), folder, startup });
   mkdirSync(join(folder, "types"));
   compilePackage(coreFolder, join(folder, "types"), { emitDeclarationOnly: true, noCheck: true });
   rmSync(join(folder, "types/tsconfig.json"));
