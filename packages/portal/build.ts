@@ -1,7 +1,8 @@
 /**
  * Builds the portal into `dist/`: `node packages/portal/build.ts`. With `--if-needed` it builds only if the sources
  * have changed since the last build. The new folder is built elsewhere and renamed into place, so readers never see a
- * partial one.
+ * partial one. `--uncompressed` leaves the compressed variants to a later build: they take a third of the time, and the
+ * demo serves only this machine.
  */
 import { createHash } from "node:crypto";
 import { existsSync, globSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
@@ -9,6 +10,7 @@ import { basename, join } from "node:path";
 import { promisify } from "node:util";
 import { brotliCompress, constants, gzip } from "node:zlib";
 import type { InlineConfig } from "vite";
+import { writeAtomicallySync } from "../files/src/index.ts";
 import { recordInputs, writeInputs } from "./bundle-inputs.ts";
 import { chunkGroups } from "./chunks.ts";
 import { updateManual } from "./manual.ts";
@@ -56,6 +58,11 @@ function isCurrent(stamp: string): boolean {
 
 /** Brings `dist/` up to date, if necessary. */
 export async function buildIfNeeded(): Promise<void> {
+  await buildUncompressedIfNeeded();
+  await compressMissing(distFolder);
+}
+
+async function buildUncompressedIfNeeded(): Promise<void> {
   const stamp = sourcesStamp();
   if (!isCurrent(stamp)) await build(stamp);
   await updateManual(root, distFolder);
@@ -67,7 +74,6 @@ async function build(stamp: string): Promise<void> {
   try {
     const inputs = new Set<string>();
     await bundle(folder, inputs);
-    await compressAll(folder);
     await (await import("./package-page.ts")).buildPackagePage(
       { ...viteConfig, plugins: [recordInputs(inputs)] },
       folder,
@@ -188,24 +194,29 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
   });
 }
 
-/** Writes compressed variants, `.br` and `.gz`, beside each text file. WebAssembly is large, and gets only the first. */
-async function compressAll(folder: string): Promise<void> {
-  const names = globSync("**/*.{js,css,html,svg,webmanifest,wasm}", { cwd: folder });
-  await Promise.all(
-    names.map(async (name) => {
-      const bytes = readFileSync(join(folder, name));
-      // The best quality takes twenty times as long, which pays only for files that most visitors load.
-      const quality = rarelyLoaded.test(basename(name)) ? 9 : constants.BROTLI_MAX_QUALITY;
-      // Direct codes for short distances (RFC 7932 §4) make minified scripts a little smaller.
-      const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_NDIRECT]: 15 };
-      writeFileSync(join(folder, `${name}.br`), await promisify(brotliCompress)(bytes, { params }));
-      if (name.endsWith(".wasm")) return;
-      writeFileSync(join(folder, `${name}.gz`), await promisify(gzip)(bytes, { level: 9 }));
-    }),
-  );
+/**
+ * Writes compressed variants, `.br` and `.gz`, beside each text file that lacks them. WebAssembly is large, and gets only
+ * the first.
+ */
+async function compressMissing(folder: string): Promise<void> {
+  const names = globSync(["index.html", "{,assets/}*.{js,css,svg,webmanifest,wasm}"], { cwd: folder });
+  const paths = names.map((name) => join(folder, name)).filter((path) => !existsSync(`${path}.br`));
+  await Promise.all(paths.map(compress));
+}
+
+/** Writes `.br` last, so that the next build repeats a file that was interrupted. */
+async function compress(path: string): Promise<void> {
+  const bytes = readFileSync(path);
+  if (!path.endsWith(".wasm")) writeAtomicallySync(`${path}.gz`, await promisify(gzip)(bytes, { level: 9 }));
+
+  // The best quality takes twenty times as long, which pays only for files that most visitors load.
+  const quality = rarelyLoaded.test(basename(path)) ? 9 : constants.BROTLI_MAX_QUALITY;
+  // Direct codes for short distances (RFC 7932 §4) make minified scripts a little smaller.
+  const params = { [constants.BROTLI_PARAM_QUALITY]: quality, [constants.BROTLI_PARAM_NDIRECT]: 15 };
+  writeAtomicallySync(`${path}.br`, await promisify(brotliCompress)(bytes, { params }));
 }
 
 if (import.meta.main) {
   if (!process.argv.includes("--if-needed")) await build(sourcesStamp());
-  await buildIfNeeded();
+  await (process.argv.includes("--uncompressed") ? buildUncompressedIfNeeded() : buildIfNeeded());
 }

@@ -19,6 +19,8 @@ test("the portal builds, and a notary serves its page with every file that the p
   const files = [...page.matchAll(/(?:src|href)="(\/[^"]+)"/g)].map(([, path = ""]) => path);
   assert.ok(files.some((path) => path.endsWith(".js")) && files.some((path) => path.endsWith(".css")), page);
   for (const path of [...files, "/sw.js"]) assert.equal((await server.fetch(path)).status, 200, path);
+  const compressed = await server.fetch("/sw.js", { headers: { "accept-encoding": "br" } });
+  assert.equal(compressed.headers.get("content-encoding"), "br");
   const cached = await (await server.fetch("/sw.js")).text();
   const readers = globSync("assets/*.{js,wasm}", { cwd: distFolder }).filter((path) =>
     /gpkg_contents|EPSG:2272"|\+proj=|sharedStrings|sqlite3_|SQLite format|FPDF_LoadPage|ZXing/.test(
