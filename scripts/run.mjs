@@ -6,8 +6,9 @@
 // install script is needed. Each platform gets its own newest Node (`npm run update-node`). Upgrade any other dependency
 // only when its new version has packages for every platform, even if that holds it back, as it does the linter and
 // `cbor-extract`.
-import { spawnSync } from "node:child_process";
+import { spawn, spawnSync } from "node:child_process";
 import { createHash } from "node:crypto";
+import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { fromSource, pinnedNode, root } from "../packages/cli/bin/clone.mjs";
@@ -39,10 +40,29 @@ function installWhenNeeded() {
  * The notary serves the portal, so set-up and start rebuild it if necessary. If that fails, the notary starts without
  * it.
  */
-function buildPortalWhenNeeded() {
-  const build = join(root, "packages/portal/build.ts");
-  const { status } = spawnSync(pinnedNode(), [build, "--if-needed"], { stdio: ["ignore", "ignore", "inherit"] });
-  if (status !== 0) console.error("attestry: the portal could not be built (see above); the notary starts without it.");
+async function buildPortalWhenNeeded(...options) {
+  const args = [join(root, "packages/portal/build.ts"), "--if-needed", ...options];
+  const build = spawn(pinnedNode(), args, { stdio: ["ignore", "ignore", "inherit"] });
+  process.on("exit", () => build.kill());
+  const [status, signal] = await once(build, "exit");
+  if (status !== 0 && signal !== "SIGINT")
+    console.error("attestry: the portal could not be built (see above); the notary starts without it.");
+}
+
+/** The portal's first build takes as long as creating the county, so the two run at the same time. */
+async function runDemo(node, args, env) {
+  const isFirstBuild = !existsSync(join(root, "packages/portal/dist"));
+  const building = buildPortalWhenNeeded("--uncompressed");
+  buildTour();
+  if (!isFirstBuild) await building;
+
+  const demo = runNode(node, args, isFirstBuild ? { ...env, ATTESTRY_AWAIT_PORTAL: "1" } : env);
+  await building;
+  if (isFirstBuild && demo.connected) demo.send("the portal's build has ended");
+}
+
+function buildTour() {
+  spawnSync(pinnedNode(), [join(root, "packages/demo/build.ts")], { stdio: ["ignore", "ignore", "inherit"] });
 }
 
 /** Lets the examples import "attestry" in a clone, from its sources. `npm pack` replaces this file with the bundle. */
@@ -57,9 +77,7 @@ installWhenNeeded();
 linkLibraryWhenNeeded();
 preferShell(join(root, "node_modules/.bin/attestry"), join(root, "packages/cli/bin/attestry"));
 const [file, ...args] = process.argv.slice(2);
-const isNotary = args[0] === "up" || args[0] === "demo";
-if (isNotary || file === undefined) buildPortalWhenNeeded();
-if (args[0] === "demo" || file === undefined)
-  spawnSync(pinnedNode(), [join(root, "packages/demo/build.ts")], { stdio: ["ignore", "ignore", "inherit"] });
-if (file === undefined) process.exit(0);
-runNode(...fromSource(file, args));
+if (file === undefined || args[0] === "up") await buildPortalWhenNeeded();
+if (file === undefined) buildTour();
+else if (file === "packages/cli/src/main.ts" && args[0] === "demo") await runDemo(...fromSource(file, args));
+else runNode(...fromSource(file, args));

@@ -56,7 +56,7 @@ export function becomeNode(node, args, env) {
   runNode(node, args, env);
 }
 
-/** Runs another Node as a child, and ends as it does. */
+/** Runs another Node as a child, and ends as it does. Returns the child. */
 export function runNode(node, args, env) {
   // The IPC channel closes when this process ends, however it ends, and lets a server detect that.
   const child = require("node:child_process").spawn(node, args, {
@@ -68,4 +68,5 @@ export function runNode(node, args, env) {
   for (const signal of ["SIGINT", "SIGTERM", "SIGHUP"]) process.on(signal, forward);
   process.on("disconnect", () => child.connected && child.disconnect());
   child.on("exit", (code, signal) => process.exit(code ?? 128 + require("node:os").constants.signals[signal]));
+  return child;
 }

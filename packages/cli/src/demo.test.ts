@@ -17,6 +17,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
   const last = async (step: string): Promise<Json> => (await take(step)).at(-1).value;
 
   await t.test("the map has parcels of every kind, and the register exports them", async () => {
+    assert.deepEqual(await demo.ask("map-data"), { state: "filled" });
     const marks = Object.values((await demo.ask("map")).marks);
     assert.ok(marks.length > 200);
     assert.deepEqual(new Set(marks), new Set(["imported", "sold", "mortgaged", "pending", "frozen"]));

@@ -19,6 +19,8 @@ export interface DemoOptions {
   readonly port?: number | undefined;
   /** The folder of the built portal. */
   readonly portal: string;
+  /** Resolves when the portal's build ends, if the build is still running. The county is created meanwhile. */
+  readonly portalBuild?: Promise<unknown> | undefined;
   /** The command that starts `attestry` as a process: an executable and its first arguments. */
   readonly program: readonly string[];
   /** Runs a command of `attestry` in this process. */
@@ -27,7 +29,7 @@ export interface DemoOptions {
   hasGeth(): Promise<boolean>;
   /** Called before a county is made, which takes some seconds. */
   onFilling(): void;
-  /** Called if the office cannot be filled, which is done after the tour is ready. */
+  /** Called if a part of the county cannot be created after the tour is ready. */
   onFailure(error: Error): void;
 }
 
@@ -60,23 +62,34 @@ export async function startDemo(options: DemoOptions): Promise<RunningDemo> {
   const mails = resources.use(await startMailCatcher(join(folder.path, "mails.jsonl")));
   const notaryOptions = { folder, publicUrl: url, portal: options.portal, mailUrl: mails.url };
   const notary = resources.use(await startDemoNotary(notaryOptions));
-  const office = resources.use(createOfficeFilling());
+  const [mapData, office] = [createOfficeFilling(), createOfficeFilling()];
+  // Both stop at once, since the office waits for the map's data.
+  resources.defer(
+    async () => void (await Promise.all([mapData[Symbol.asyncDispose](), office[Symbol.asyncDispose]()])),
+  );
   frontServer.forwardTo(notary);
   const context = createDemoContext({
     folder,
     notary,
     office,
+    mapData,
     publicUrl: url,
     listMails: mails.list,
     chainUrl: shell.serverUrl + chainPath,
     run: options.run,
     hasGeth: options.hasGeth,
   });
-  if (!folder.isSeeded) {
-    await fillCounty(context);
-    for (const chapter of chapters) await chapter.prepare?.(context);
+  const mapTasks = folder.isSeeded ? [] : await fillCounty(context);
+  if (!folder.isSeeded) for (const chapter of chapters) await chapter.prepare?.(context);
+  if (options.portalBuild !== undefined) {
+    await options.portalBuild;
+    // A server looks for the portal's pages only when it starts.
+    await notary.stop();
+    await notary.start();
   }
+  mapData.start(async () => mapTasks);
   office.start(async () => {
+    await mapData.waitUntilFilled(); // so a failure there is reported as the office's
     if (folder.isSeeded) return [];
     const { listOfficeTasks } = await import("./county/fill-office.ts");
     return [...listOfficeTasks(context), folder.markAsSeeded];

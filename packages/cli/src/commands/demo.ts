@@ -1,4 +1,5 @@
 /** `attestry demo`: an invented county on a real notary, with a tour in the browser (docs/start/demo.md). */
+import { once } from "node:events";
 import { flushCompileCache } from "node:module";
 import { join, resolve } from "node:path";
 import { fileURLToPath } from "node:url";
@@ -65,13 +66,15 @@ async function runDemo(
     data,
     port,
     portal: portalFolder,
+    // In a new clone, `npm run demo` is still building the portal, and sends a message when the build ends.
+    portalBuild: process.env["ATTESTRY_AWAIT_PORTAL"] ? once(process, "message") : undefined,
     program: [process.execPath, ...process.argv.slice(1, 2)],
     run: (args) => runCaptured(commands, args),
     hasGeth: async () => (await import("@attestry/network/internal/geth")).hasGeth(),
     onFilling: () => output.note("Creating Larkspur County: parcels, deeds, court orders and recordings …"),
     onFailure: ({ message }) =>
       output.note(
-        `The sample data for the county's portal could not be created, so its roles cannot be opened: ${sanitize(message)}`,
+        `Some of the county's sample data could not be created, so parts of the tour will not work: ${sanitize(message)}`,
       ),
   });
   const runningDemo = await Promise.race([starting, interrupted]);

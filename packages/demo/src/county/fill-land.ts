@@ -7,7 +7,15 @@ import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8, sha256 } from 
 import { createRegisterClient, type OldRecord, type RegisterClient, type RegisterValue } from "@attestry/core/client";
 import { type Change, encodeStep, fieldDigest, nameFieldOf, signApproval } from "@attestry/core/register";
 import type { DemoContext } from "../stage/demo-context.ts";
-import { characterNames, createResident, loadCharacter, type Person, residentNameOf } from "./county-people.ts";
+import type { OfficeTask } from "../stage/office-filling.ts";
+import {
+  characterNames,
+  createResident,
+  keyFileOf,
+  loadCharacter,
+  type Person,
+  residentNameOf,
+} from "./county-people.ts";
 import { type Parcel, parcelAt, parcels, seededRandom, toCoordinates } from "./county-survey.ts";
 import { formatDeed } from "./deeds.ts";
 import { importOrThrow } from "./import-or-throw.ts";
@@ -47,8 +55,11 @@ export function firstOwnerNameOf(parcel: Parcel): string {
   return parcel === eleanorsHouse ? characterNames.eleanor : residentNameOf(parcels.indexOf(parcel));
 }
 
-/** Writes the deeds of some sales into `deeds/`, and Maria's into `files/`; `deeds.csv` lists them. */
-export async function fillLand(context: DemoContext): Promise<void> {
+/**
+ * Imports all parcels, and registers Maria's purchase, whose deed goes into `files/`.
+ * @returns a task that adds the histories of other parcels, with some of their deeds in `deeds/`
+ */
+export async function fillLand(context: DemoContext): Promise<OfficeTask> {
   const client = createRegisterClient(context.getAdminConnection());
   const registrar = await loadCharacter(context, "registrar");
   const bank = await loadCharacter(context, "bank");
@@ -73,15 +84,27 @@ export async function fillLand(context: DemoContext): Promise<void> {
     bank,
     deedRows: [],
   };
-  // Many titles are handled concurrently, so that their steps share the log's batches and disk syncs.
-  const queue = titles.entries();
-  const workers = Array.from({ length: 48 }, async () => {
-    for (const [index, title] of queue)
-      if (title.parcel === mariasHouse) await buyAndPayOff(office, title, maria);
-      else if (!ownersWithKeys.has(title.parcel)) await makeHistory(office, title, index);
-  });
-  await Promise.all(workers);
-  writeFileSync(context.resolvePath("deeds.csv"), ["file,record", ...office.deedRows, ""].join("\n"));
+  for (const title of titles) if (title.parcel === mariasHouse) await buyAndPayOff(office, title, maria);
+  await notarizeDeeds(office);
+
+  return async () => {
+    // The server has another port if it was restarted meanwhile.
+    const laterOffice = { ...office, client: createRegisterClient(context.getAdminConnection()), deedRows: [] };
+    // Many titles are handled concurrently, so that their steps share the log's batches and disk syncs.
+    const queue = titles.entries();
+    const workers = Array.from({ length: 48 }, async () => {
+      for (const [index, title] of queue)
+        if (title.parcel !== mariasHouse && !ownersWithKeys.has(title.parcel))
+          await makeHistory(laterOffice, title, index);
+    });
+    await Promise.all(workers);
+    await notarizeDeeds(laterOffice);
+  };
+}
+
+async function notarizeDeeds({ context, deedRows }: LandOfficeContext): Promise<void> {
+  writeFileSync(context.resolvePath("deeds.csv"), ["file,record", ...deedRows, ""].join("\n"));
+  await context.runOrThrow("notarize", "--list", "deeds.csv", "--store", "--key", keyFileOf("recorder"));
 }
 
 function toImportRecord({ parcel, owner }: Title, index: number, bank: Person): OldRecord {

@@ -1,7 +1,7 @@
 /**
  * The routes that the tour's page calls, below `/tour/api/`. Only the demo's server has them, not a real notary.
  *
- *     GET  demo, map, mail, missing-tools, office, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
+ *     GET  demo, map, mail, missing-tools, office, map-data, parcels/NUMBER, chapters/NAME?INPUT, files/NAME
  *     POST chapters/NAME/STEP?INPUT, notary/stop, notary/start, notary/audit, sign-in,
  *          doors/DOOR, sign-in/DOOR?challenge, passkey/DOOR?challenge, sample-scan
  */
@@ -47,12 +47,14 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
       county: context.origin,
       enter: enterCommand,
       isRunning: context.notary.getRunningServer() !== undefined,
+      mapData: context.mapData.getProgress(),
       timeZone: countyTimeZone,
       people,
     }),
   );
   addRoute("GET missing-tools", context.listMissingTools);
   addRoute("GET office", context.office.getProgress);
+  addRoute("GET map-data", context.mapData.getProgress);
   addRoute("GET mail", context.listMails);
   for (const [name, answer] of listDoorRoutes(context)) addRoute(name, answer);
   for (const vehicle of ["bus", "drone"] as const)
@@ -85,6 +87,7 @@ export function createTourApi(context: DemoContext, chapters: readonly Chapter[]
     async handle(name, input) {
       // These wait until the office is filled. Not within the lock, so that the tour goes on meanwhile.
       if (name === "GET office" || /^POST (doors|routes)\//.test(name)) await context.office.waitUntilIdle();
+      if (name === "GET map-data") await context.mapData.waitUntilIdle();
       const [, prefix, lastSegment = ""] = /^(.*)\/([\w-]+)$/.exec(name) ?? [];
       const handler = routes.get(name) ?? routes.get(`${prefix}/*`) ?? throwNotFound;
       return lock.run(() => handler(input, lastSegment));

@@ -20,6 +20,8 @@ const en = {
   start: "Start it again",
   demoUnreachable: "The demo is not responding. Start it again in your terminal.",
   retry: "Try again",
+  preparing: "The sales and court orders on the map are being prepared. They will appear in a moment.",
+  notPrepared: "The sample data could not be completed. Stop the demo in your terminal, and start it again.",
 };
 const es: typeof en = {
   documentTitle: "Recorrido de la demo | Attestry",
@@ -32,6 +34,8 @@ const es: typeof en = {
   start: "Iniciarlo de nuevo",
   demoUnreachable: "La demo no responde. Iníciela de nuevo en su terminal.",
   retry: "Reintentar",
+  preparing: "Se están preparando las ventas y las órdenes judiciales del mapa. Aparecerán en un momento.",
+  notPrepared: "No se pudieron completar los datos de ejemplo. Detenga la demo en su terminal e iníciela de nuevo.",
 };
 
 const isMailPage = location.pathname === "/tour/mail";
@@ -56,6 +60,12 @@ function App(): VNode {
     addEventListener("focus", notifyChange);
     return () => removeEventListener("focus", notifyChange);
   }, [notifyChange]);
+  const mapData = demoState?.mapData;
+  const isPreparing = mapData?.state === "filling";
+  useEffect(() => {
+    // The answer comes when the work ends. The reloaded state then shows the result, or that the demo is gone.
+    if (isPreparing) void callApi("map-data").then(notifyChange, notifyChange);
+  }, [isPreparing, notifyChange]);
   useEffect(() => {
     document.documentElement.lang = language;
     document.title = texts.documentTitle;
@@ -78,6 +88,12 @@ function App(): VNode {
         <main>
           {isMailPage ? <MailList /> : <Tour finishedChapters={finishedChapters} />}
           <div class="notice" role="status">
+            {isPreparing && error === undefined && <p>{texts.preparing}</p>}
+            {mapData?.state === "failed" && (
+              <p>
+                {texts.notPrepared} <span lang="en">{mapData.problem}</span>
+              </p>
+            )}
             {error !== undefined ? (
               <p>
                 {texts.demoUnreachable}{" "}

@@ -21,6 +21,8 @@ export interface CommandLine {
 
 export interface DemoContext {
   readonly notary: DemoNotary;
+  /** The sales and court orders on the map. They are created after the tour opens, and before the office. */
+  readonly mapData: Office;
   readonly office: Office;
   /** The portal's address, at which passkeys sign: `http://localhost:8090`. */
   readonly publicUrl: string;
@@ -58,7 +60,7 @@ export function toolCommand(name: ToolName, ...args: string[]): CommandLine {
 }
 
 export interface DemoContextDeps
-  extends Pick<DemoContext, "notary" | "office" | "publicUrl" | "chainUrl" | "hasGeth" | "listMails"> {
+  extends Pick<DemoContext, "notary" | "mapData" | "office" | "publicUrl" | "chainUrl" | "hasGeth" | "listMails"> {
   readonly folder: DemoFolder;
   run(args: readonly string[]): Promise<CommandResult>;
 }

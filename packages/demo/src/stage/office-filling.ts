@@ -14,7 +14,7 @@ export interface Office {
 /** Disposal lets the running task end, and starts no other. */
 export interface OfficeFilling extends Office, AsyncDisposable {
   /** Runs the tasks one after the other, until one fails. Call it once. */
-  start(loadTasks: () => Promise<readonly OfficeTask[]>, onFailure: (error: Error) => void): void;
+  start(loadTasks: () => Promise<readonly OfficeTask[]>, onFailure?: (error: Error) => void): void;
 }
 
 export function createOfficeFilling(): OfficeFilling {
@@ -39,7 +39,7 @@ export function createOfficeFilling(): OfficeFilling {
       idle = filled.catch((error: Error) => {
         progress = { state: "failed", problem: error.message };
         // Ctrl-C also ends the programs that a task has started.
-        if (!stopping.signal.aborted) onFailure(error);
+        if (!stopping.signal.aborted) onFailure?.(error);
       });
     },
     getProgress: () => progress,

@@ -1,5 +1,5 @@
 /** The messages between the tour's page and the demo's server. It imports only types, so that the page can import it. */
-import type { DoorName, DoorWork } from "./office-protocol.ts";
+import type { DoorName, DoorWork, OfficeProgress } from "./office-protocol.ts";
 
 /** The result of one command line. */
 export interface CommandResult {
@@ -30,6 +30,8 @@ export interface DemoState {
   /** The command that enters the demo's folder, where all other commands are run. */
   readonly enter: string;
   readonly isRunning: boolean;
+  /** The progress of the sales and court orders on the map. */
+  readonly mapData: OfficeProgress;
   readonly timeZone: string;
   /** The name of each door's person. */
   readonly people: Readonly<Record<DoorName, string>>;
