@@ -36,6 +36,7 @@ export async function bundle({ root, entries, external, folder, startup = [] }: 
     logLevel: "warn",
     input: { ...entries },
     external: [...external],
+    preserveEntrySignatures: "allow-extension", // required by the groups below
     plugins: [includeReferencedFiles(root, folder, copiedFiles), includeSubpathImports],
   });
   const options: OutputOptions = {
@@ -48,7 +49,9 @@ export async function bundle({ root, entries, external, folder, startup = [] }: 
   };
 
   const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, root);
-  const chunks = chunksOf(await bundler.write({ ...options, codeSplitting: { groups } }));
+  // The groups are complete. Following their imports would also add whatever an index file exports.
+  const codeSplitting = { groups, includeDependenciesRecursively: false };
+  const chunks = chunksOf(await bundler.write({ ...options, codeSplitting }));
   return [...chunks.flatMap((chunk) => chunk.moduleIds), ...new Set(copiedFiles)];
 }
 
