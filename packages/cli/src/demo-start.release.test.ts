@@ -11,6 +11,11 @@ import { temporaryHome } from "../test-kit/program.ts";
 import { commands } from "./program.ts";
 import { runCaptured } from "./run-captured.ts";
 
+/** The demo removes these from its process, but the test kits read them. */
+const testVariables = Object.fromEntries(
+  Object.entries(process.env).filter(([name]) => name.startsWith("ATTESTRY_TEST_")),
+);
+
 interface PausedDemo extends RunningDemo {
   readonly data: string;
   /** The messages of the failures that the terminal would show. */
@@ -54,6 +59,7 @@ async function startPausedDemo(t: TestContext): Promise<PausedDemo> {
     onFilling() {},
     onFailure: ({ message }) => void failures.push(message),
   });
+  Object.assign(process.env, testVariables);
   return { ...demo, data, failures, paused: pause.promise, resume: resumption.resolve };
 }
 
