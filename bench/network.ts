@@ -20,7 +20,7 @@ export const benchNetwork: Bench = async ({ folder }) => [
 /** Times the largest possible plan, from making its keys to writing its files. */
 async function timeFiles(folder: string): Promise<Figure[]> {
   const members = Array.from({ length: 10 }, (_, index) => `member${index}`);
-  const regions = Array.from({ length: 10 }, (_, index) => `region${index}`);
+  const regions = Array.from({ length: 10 }, (_, index) => `eastus${index}`);
   const figures: Figure[] = [];
   for (const kind of ["quorum", "fabric"]) {
     const times: number[] = [];
