@@ -1,5 +1,5 @@
 /**
- * The drill of a lost machine (docs/operate/backup.md). It registers files, makes a backup, registers more files, destroys the
+ * The drill of a lost machine (docs/reference/recovery.md). It registers files, makes a backup, registers more files, destroys the
  * notary and its folder, and starts a successor elsewhere. It uses the program as an operator and a clerk would, and
  * prints whether each guarantee held.
  */

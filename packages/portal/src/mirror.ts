@@ -1,4 +1,4 @@
-/** Whether a mirror serves the portal (docs/trust/witness.md#check-a-log-from-outside). If so, only the Verify page exists, under any URL path. */
+/** Whether a mirror serves the portal (docs/trust/witness.md#mirror-a-log). If so, only the Verify page exists, under any URL path. */
 export const isMirror: boolean = document.querySelector("meta[name=mirror]") !== null;
 
 /** The URL of the notary or mirror that the Verify page queries, without a trailing slash. */

@@ -1,4 +1,4 @@
-/** The proxy of the commands that open a data folder, such as `up`, `backup` and `restore` (docs/set-up/deploy.md). */
+/** The proxy of the commands that open a data folder, such as `up`, `backup` and `restore` (docs/reference/deployment.md). */
 import { AttestryError } from "@attestry/core";
 import {
   type ProxyVariables,

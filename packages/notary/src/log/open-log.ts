@@ -123,7 +123,7 @@ function logElsewhereError({ folder, isShared }: Storage, size: number): Attestr
 }
 
 function otherKeysError(cause: AttestryError): AttestryError {
-  const message = `${cause.message} If the log's keys were replaced after a theft, or by an earlier version, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/operate/keys.md#after-a-theft).`;
+  const message = `${cause.message} If the log's keys were replaced after a theft, or by an earlier version, copy the newest folder keys/ here, or join with a new file in an empty folder (docs/reference/deployment.md#shared-keys).`;
   return new AttestryError(cause.code, message, { cause });
 }
 

@@ -1,4 +1,4 @@
-/** Decides for each request whether it goes through the proxy (docs/set-up/deploy.md), and remembers how it went. */
+/** Decides for each request whether it goes through the proxy (docs/reference/deployment.md), and remembers how it went. */
 import { findTlsErrorCode } from "@attestry/core/internal/tls-error";
 import { fetchThroughProxy, ProxyError } from "./fetch-through-proxy.ts";
 import { createInsideCheck } from "./inside-hosts.ts";

@@ -59,7 +59,7 @@ export async function findNamedSigners({ notary, proof, language }: NamedSigners
   return { signers, lateConfirmation };
 }
 
-/** The witness's page for this entry (docs/trust/witness.md). The witness's server learns only the log's name. */
+/** The witness's page for this entry (docs/reference/witnesses.md). The witness's server learns only the log's name. */
 function createWitnessLink(
   witnessUrl: string | undefined,
   { entry }: Report,

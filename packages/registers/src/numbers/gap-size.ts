@@ -1,4 +1,4 @@
-/** How many numbers a register skips if nobody knows how many it gave out after its backup (docs/operate/restore.md). */
+/** How many numbers a register skips if nobody knows how many it gave out after its backup (docs/reference/recovery.md). */
 import { isInRange } from "@attestry/core/internal/register";
 import type { NumberGap } from "../store/state/gap-store.ts";
 import { importStepName } from "../store/state/imported-step.ts";

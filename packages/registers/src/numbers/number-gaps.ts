@@ -1,6 +1,6 @@
 /**
  * After a restore, no register gives out a number again that it may have given out after the backup
- * (docs/operate/restore.md). A register has two sources of numbers: its applications, after which new records and their
+ * (docs/reference/recovery.md). A register has two sources of numbers: its applications, after which new records and their
  * entries are numbered, and its counter. Each leaves a gap.
  */
 import { AttestryError } from "@attestry/core";

@@ -1,4 +1,4 @@
-/** The record numbers that a restore has lost, as the index lists them (docs/operate/restore.md). */
+/** The record numbers that a restore has lost, as the index lists them (docs/reference/recovery.md). */
 
 import { AttestryError } from "@attestry/core";
 import type { LostNumbers } from "@attestry/core/client";

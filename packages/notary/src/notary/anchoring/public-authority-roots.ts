@@ -1,5 +1,5 @@
 /**
- * The root certificates of the public time stamp authorities, in PEM. docs/trust/trust.md#turn-on-the-public-authorities has their fingerprints and
+ * The root certificates of the public time stamp authorities, in PEM. docs/reference/witnesses.md#public-authorities has their fingerprints and
  * sources. Each authority's tokens also carry its root as certified by an older one. Verifiers up to 0.5.0 do not count a
  * token with a certificate whose issuer they lack, so the older root is here too.
  */

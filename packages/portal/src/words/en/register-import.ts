@@ -70,7 +70,7 @@ const answer: Readonly<Record<MappingAnswer["code"], Say<readonly string[]>>> = 
 export const words = {
   title: "Import records",
   intro: "Bring in an older register’s table or map. You see the records first; nothing changes until you import them.",
-  manual: "How files are read",
+  manual: "How to import a register",
   loading: "Loading…",
   signIn: "Importing records is for registrars.",
   forbidden: {

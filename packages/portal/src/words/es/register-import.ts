@@ -50,7 +50,7 @@ export const words: typeof en = {
   title: "Importar inscripciones",
   intro:
     "Traiga la tabla o el mapa de un registro anterior. Primero verá las inscripciones; nada cambia hasta que las importe.",
-  manual: "Cómo se leen los archivos",
+  manual: "Cómo importar un registro",
   loading: "Cargando…",
   signIn: "Importar inscripciones es tarea de los registradores.",
   forbidden: {

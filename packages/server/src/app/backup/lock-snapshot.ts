@@ -1,4 +1,4 @@
-/** Keeps all that a new snapshot needs locked, in a storage that locks files for a time (docs/set-up/storage.md). */
+/** Keeps all that a new snapshot needs locked, in a storage that locks files for a time (docs/reference/deployment.md). */
 import { readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { encodeUtf8 } from "@attestry/core";

@@ -70,7 +70,7 @@ function renderDocsPage(document: OpenApiDocument, hasManual: boolean): string {
 <p>The same as <a href="/openapi.json">OpenAPI 3.1</a>. Errors are RFC 9457 problem documents with a stable <code>code</code>; under
 <code>/entries</code> and <code>/.well-known</code> they are RFC 9290 in CBOR. Repeating a registration is safe.</p>
 <p>Try <a href="/v1/status"><code>GET /v1/status</code></a> or <a href="/v1/registers"><code>GET /v1/registers</code></a>.
-${hasManual ? `<a href="/manual/vendors">The manual</a>` : "The manual's page <code>docs/reference/http-api.md</code>"} has examples with curl, and shows how to generate a client.</p>
+${hasManual ? `<a href="/manual/vendors">The manual</a>` : "The manual's page <code>docs/develop/vendors.md</code>"} has examples with curl, and shows how to generate a client.</p>
 <p>Each operation states its limits. Exceeding a size gives HTTP 413; exceeding a rate, 429. Rates count per IPv4 address or IPv6 /64.
 ${hasManual ? `<a href="/manual/limits">The manual</a>` : "The manual's page <code>docs/reference/limits.md</code>"} explains them, and the quotas of strangers in a register.
 JSON may be nested ${jsonLimits.maxDepth} levels deep. It may have one value per ${jsonLimits.bytesPerValue} bytes of the operation's size limit, and one object or list per ${jsonLimits.bytesPerContainer} bytes.</p>`;

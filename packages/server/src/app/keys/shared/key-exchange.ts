@@ -63,7 +63,7 @@ export interface KeyExchangeDeps {
 const otherPassphraseMessage =
   'The keys that the notaries share have another passphrase. If it was replaced, stop this notary, and run "attestry key replace passphrase" on its folder too. Otherwise join again (docs/reference/deployment.md#shared-keys).';
 const replacedLogKeysMessage =
-  "The log's keys were replaced. Restart this notary; after a theft, join again with a new file (docs/operate/keys.md#after-a-theft).";
+  "The log's keys were replaced. Restart this notary; after a theft, join again with a new file (docs/reference/deployment.md#shared-keys).";
 
 /** An error whose message `/readyz` shows. */
 export function keysUnavailableError(message: string): AttestryError {
