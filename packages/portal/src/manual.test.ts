@@ -68,6 +68,16 @@ test("the upgrade notes hide neither the first page nor the guide, in addresses 
   );
 });
 
+test("the search puts a guide before its reference page, and that page before the lists of names", () => {
+  const pages = ["reference/library-reference", "reference/recovery", "operate/restore"].map(
+    (path): ManualPage => ({ name: path, file: `docs/${path}.md`, title: "Title", blocks: [["p", {}, "A snapshot."]] }),
+  );
+  assert.deepEqual(
+    searchManual(pages, "snapshot").map(({ href }) => href),
+    ["/manual/operate/restore", "/manual/reference/recovery", "/manual/reference/library-reference"],
+  );
+});
+
 test("the manual's search understands phrases, irregular forms, synonyms and typing errors", () => {
   const page = (name: string, heading: string, text: string, folder = "operate"): ManualPage => ({
     name,

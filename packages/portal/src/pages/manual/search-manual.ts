@@ -31,6 +31,9 @@ interface SearchIndex {
 
 /** The guides, and the pages on threats and sizes. Few queries mean the others, or they have nearly every word. */
 const guideFiles = /^docs\/(?!reference\/|format\/|upgrade\/)[^/]+\/|^SECURITY\.md$|\/(performance|threat-model)\.md$/;
+/** The reference pages with the details behind the guides. */
+const detailFiles =
+  /^docs\/reference\/(verdicts|access|deployment|operations|recovery|witnesses|http-api|(?!library).+-reference)\.md$/;
 /** Names for Attestry as a whole, as in "update the software". */
 const vagueTerms = new Set(termsOf(wordsOf("attestry software system product tool app")));
 
@@ -46,6 +49,7 @@ const weights = {
   wholeHeading: 1.3,
   /** For each two words that follow each other as in the query. */
   adjacentPair: 1.1,
+  detail: 0.8,
   lowPriority: 0.5,
   /** For each better section of its page, so that one page does not fill the list. */
   samePage: 0.9,
@@ -103,7 +107,8 @@ function rank(index: SearchIndex, terms: readonly string[]): IndexedSection[] {
 }
 
 function weightOf({ page }: IndexedSection): number {
-  return guideFiles.test(page.file) ? 1 : weights.lowPriority;
+  if (guideFiles.test(page.file)) return 1;
+  return detailFiles.test(page.file) ? weights.detail : weights.lowPriority;
 }
 
 /** Each section's score for a term, or for its best synonym. A synonym gains nothing by being the rarer word. */
