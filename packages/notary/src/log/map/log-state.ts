@@ -54,6 +54,7 @@ export interface LogStateOptions extends ProofSource {
   readonly refresh?: () => Promise<void>;
   /** The map's file, and the key that signs it. Default: a temporary file. */
   readonly file?: { readonly path: string; readonly signer: Signer };
+  readonly maxHeldBytes?: number;
   readonly mismatches: MismatchTracker;
   readonly logger: Pick<Logger, "error">;
 }
@@ -74,14 +75,17 @@ const addBatchSize = 256;
  * enough entries share its cost. After a crash, those entries are read from the log again.
  */
 const maxCopiedBytes = 4096;
-/** The most bytes of long lists in memory: enough for a million cases. */
-const maxHeldBytes = 32 * 2 ** 20;
+/**
+ * The most bytes of long lists in memory. Their hash tables take as much again. Five million cases must fit (160 MB),
+ * or each new case would be saved with both lists of all cases.
+ */
+const defaultMaxHeldBytes = 256 * 2 ** 20;
 /** The most appended runs that wait in memory. Further ones are read again from the store. */
 const maxPendingRuns = 16;
 
 /** Opens at once; a map that is behind catches up in the background. */
 export async function loadLogState(options: LogStateOptions): Promise<WritableLogState> {
-  const { head, mismatches, logger } = options;
+  const { head, mismatches, logger, maxHeldBytes = defaultMaxHeldBytes } = options;
   const { path = "", signer } = options.file ?? {};
   let file = await openMapFile(path, signer);
   // harmless: cache

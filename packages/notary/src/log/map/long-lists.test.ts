@@ -1,6 +1,5 @@
 // Some lists in the map grow with the archive, for example the list of all cases. These tests count bytes, and time nothing.
 import assert from "node:assert/strict";
-import { randomBytes } from "node:crypto";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { emptyRoot, encodeUtf8, keyThumbprint, parseStatement, sha256, signStatement } from "@attestry/core";
@@ -26,12 +25,13 @@ async function createEvent(number: number): Promise<Uint8Array> {
 const events = await Array.fromAsync({ length: 3100 }, (_, number) => createEvent(number));
 
 /** The map of a log that has `eventCount` events. The log hands over each new entry, so no store is needed. */
-async function openMap(t: TestContext, eventCount: number, path = join(temporaryFolder(t), "map.db")) {
+async function openMap(t: TestContext, eventCount: number, maxHeldBytes?: number) {
+  const path = join(temporaryFolder(t), "map.db");
   const logger = { error: (details: unknown) => assert.fail(JSON.stringify(details)) };
   let head = { size: 0, rootHash: emptyRoot };
   const sign = t.mock.fn((bytes: Uint8Array) => signer.sign(bytes));
   const file = { path, signer: { publicKey: signer.publicKey, sign } };
-  const options = { head: () => head, file, mismatches: createMismatchTracker(() => 0, logger), logger };
+  const options = { head: () => head, file, maxHeldBytes, mismatches: createMismatchTracker(() => 0, logger), logger };
   const state = await loadLogState(options as unknown as LogStateOptions);
 
   async function append(entries: Uint8Array[]): Promise<void> {
@@ -114,14 +114,11 @@ test("a root covers a long list's newest events, lists none twice, and keeps its
 
 test("lists that take too much memory are saved at once", async (t) => {
   t.mock.timers.enable({ apis: ["setTimeout"] });
-  const path = join(temporaryFolder(t), "map.db");
-  const file = await openMapFile(path, signer);
-  createStateMap(file).set(listKey, randomBytes(32 * 2 ** 20));
-  await file.save({ size: 0, rootHash: emptyRoot });
-  file.close();
-
-  const { state, pause, countSaves } = await openMap(t, 1, path);
-  await pause();
-  assert.equal(countSaves(), 1);
+  const { state, append, readSaved } = await openMap(t, 1000, 16_000);
+  await append(events.slice(1000, 1001));
+  await append(events.slice(1001, 1002)); // its save waits for the save before it
+  const { size = 0, listLength } = await readSaved();
+  assert.ok(size > 1000);
+  assert.equal(listLength, size);
   await state.close();
 });
