@@ -34,11 +34,12 @@ async function openMap(t: TestContext, eventCount: number, maxHeldBytes?: number
   const options = { head: () => head, file, maxHeldBytes, mismatches: createMismatchTracker(() => 0, logger), logger };
   const state = await loadLogState(options as unknown as LogStateOptions);
 
-  async function append(entries: Uint8Array[]): Promise<void> {
+  /** Returns the list, as seen by a reader that had to wait for these entries. */
+  function append(entries: Uint8Array[]): Promise<Uint8Array | undefined> {
     const from = head.size;
     head = { ...head, size: from + entries.length };
     state.onAppended({ from, entries, covered: head });
-    await state.read(() => {});
+    return state.read((map) => map.get(listKey));
   }
 
   /** Lets the notary be quiet until it has saved the map, if it wants to. */
@@ -60,7 +61,7 @@ async function openMap(t: TestContext, eventCount: number, maxHeldBytes?: number
   return { state, append, pause, readSaved, countSaves: () => sign.mock.callCount() };
 }
 
-async function countCopiedBytes(t: TestContext, run: () => Promise<void>): Promise<number> {
+async function countCopiedBytes(t: TestContext, run: () => Promise<unknown>): Promise<number> {
   const set = t.mock.method(Object.getPrototypeOf(Uint8Array.prototype) as Uint8Array, "set");
   await run();
   const count = set.mock.calls.reduce((sum, call) => sum + call.arguments[0].length, 0);
@@ -99,7 +100,7 @@ test("a long list is saved only now and then, and every save has the whole list"
 test("a root covers a long list's newest events, lists none twice, and keeps its list", async (t) => {
   const { state, append } = await openMap(t, 3000);
   const laterEntries = [...events.slice(2990, 3010), ...events.slice(0, 10)];
-  await append(laterEntries);
+  assert.equal(parseEntryList(await append(laterEntries)).length, 3010);
   const snapshot = await state.snapshot();
   await append(events.slice(3005));
   (await state.snapshot()).release();
