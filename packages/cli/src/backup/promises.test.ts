@@ -1,6 +1,16 @@
 // The promises about backups (docs/reference/promises.md), tried on random stories of an operator's year.
 import assert from "node:assert/strict";
-import { cpSync, existsSync, globSync, mkdtempSync, renameSync, rmSync, statSync, writeFileSync } from "node:fs";
+import {
+  accessSync,
+  constants,
+  cpSync,
+  globSync,
+  mkdtempSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
@@ -33,10 +43,20 @@ import {
   readGreenTime,
 } from "../../test-kit/backups/checks.ts";
 
-const otherDisk = "/dev/shm";
+function isWritable(folder: string): boolean {
+  try {
+    accessSync(folder, constants.W_OK);
+    return true;
+  } catch {
+    return false;
+  }
+}
+
+/** If the runner's temporary folder is in memory, the backup goes there, so that an interrupted run frees it too. */
+const otherDisk = tmpdir().startsWith("/dev/shm/") ? tmpdir() : "/dev/shm";
 const isOwnDisk = (path: string) =>
-  [path, otherDisk].every(existsSync) && statSync(path).dev !== statSync(otherDisk).dev;
-const ownDisk = [tmpdir(), "/tmp"].find(isOwnDisk); // the runner may have put its temporary folder on the other disk
+  [path, otherDisk].every(isWritable) && statSync(path).dev !== statSync(otherDisk).dev;
+const ownDisk = [tmpdir(), "/tmp"].find(isOwnDisk);
 const noOtherDisk = ownDisk === undefined && `needs ${otherDisk} as a second disk for the backup`;
 const postgres = postgresForTests();
 /** Each start and each snapshot costs a process, so `npm test` tells one story of three events. */
