@@ -17,7 +17,10 @@ type SchemaController = NonNullable<FastifyServerOptions["schemaController"]>;
  */
 export const fastAjvOptions = { validateSchema: false, code: { optimize: false } } as const;
 
-/** Compiled schemas by their JSON. Many routes have equal schemas, and all servers of a process have the same options. */
+/**
+ * Compiled schemas by their JSON, since many routes have equal schemas. The JSON suffices as a key because all servers have
+ * the same compiler options, and none calls `addSchema`.
+ */
 const validators = new Map<string, CompiledSchema>();
 const serializers = new Map<string, CompiledSchema>();
 
