@@ -48,10 +48,12 @@ export async function bundle({ root, entries, external, folder, startup = [] }: 
     comments: { legal: true, annotation: true, jsdoc: false },
   };
 
-  const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, root);
-  // The groups are complete. Following their imports would also add whatever an index file exports.
-  const codeSplitting = { groups, includeDependenciesRecursively: false };
-  const chunks = chunksOf(await bundler.write({ ...options, codeSplitting }));
+  if (startup.length > 0) {
+    const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, root);
+    // The groups are complete. Following their imports would also add whatever an index file exports.
+    options.codeSplitting = { groups, includeDependenciesRecursively: false };
+  }
+  const chunks = chunksOf(await bundler.write(options));
   return [...chunks.flatMap((chunk) => chunk.moduleIds), ...new Set(copiedFiles)];
 }
 
