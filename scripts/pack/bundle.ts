@@ -63,8 +63,8 @@ function chunksOf({ output }: RolldownOutput): OutputChunk[] {
 
 /**
  * Groups the modules that the startup files load into a few chunks. By itself, the bundler splits `attestry verify` into
- * 150 files, and Node takes longer to find and link them than to verify. The modules that `core` can load get separate
- * chunks, since browsers import those too.
+ * 150 files, and Node takes longer to find and link them than to verify. Modules share a chunk only if the same exports
+ * of `core` load them, so that a web page gets no code that it does not use.
  */
 function groupStartupModules(
   chunks: readonly OutputChunk[],
@@ -74,7 +74,11 @@ function groupStartupModules(
   const coreEntries = chunks.filter(
     ({ isEntry, facadeModuleId }) => isEntry && facadeModuleId?.startsWith(join(root, "packages/core")),
   );
-  const coreModules = listModules(chunks, coreEntries, ["imports", "dynamicImports"]);
+  const coreLoads = coreEntries.flatMap((entry) => [
+    listModules(chunks, [entry], ["imports"]),
+    listModules(chunks, [entry], ["imports", "dynamicImports"]),
+  ]);
+  const usersOf = (id: string): string => coreLoads.map((modules) => Number(modules.has(id))).join("");
 
   // A module belongs to the first group that matches it.
   return startup.flatMap((path) => {
@@ -84,10 +88,7 @@ function groupStartupModules(
       chunks.filter(({ moduleIds }) => moduleIds.includes(path)),
       ["imports"],
     );
-    return [
-      { name: `${name}-core`, test: (id: string) => modules.has(id) && coreModules.has(id) },
-      { name, test: (id: string) => modules.has(id) },
-    ];
+    return [...Map.groupBy(modules, usersOf).values()].map((ids) => ({ name, test: (id: string) => ids.includes(id) }));
   });
 }
 

@@ -99,7 +99,10 @@ async function works(folder: string, env = environment(folder)): Promise<void> {
   const page = await (await fetch(server)).text();
   const [, script = ""] = /<script type="module" crossorigin src="([^"]+)"/.exec(page) ?? [];
   assert.equal((await fetch(`${server}${script}`)).status, 200);
-  assert.match(await (await fetch(`${server}/manual/files/pages.json`)).text(), /"name":"install","title":"Install"/);
+  assert.match(
+    await (await fetch(`${server}/manual/files/pages.json`)).text(),
+    /"name":"install","title":"Install Attestry"/,
+  );
   for (const name of ["docs/README.md", "docs/pictures/register.png", "docs/upgrade/0.6.md", "CHANGELOG.md"])
     assert.ok(existsSync(join(folder, "node_modules/attestry", name)), name);
   const { resolve } = createRequire(join(folder, "package.json"));
