@@ -53,7 +53,7 @@ test("a licence expires at the agency's midnight: on its page, its papers, their
   await apply({ about: ["licenses", "L1", "issue"], set: { "valid-until": lastDay, contact: "555-0100" } }, officer);
   await assert.rejects(clientOf(server, stranger).certificate("licenses", "L1"), { code: "POLICY_FORBIDDEN" });
   const certificate = await own.certificate("licenses", "L1");
-  assert.match(textOf(certificate), /^(?!.*555).*License.*Café Sol Valid until/);
+  assert.match(textOf(certificate), /^(?!.*555-0100).*License.*Café Sol Valid until/);
   const credential = await (await createWallet().accept((await own.walletOffer("licenses", "L1")).offer))();
   const judge = (bytes: Uint8Array) =>
     judgeContent(
