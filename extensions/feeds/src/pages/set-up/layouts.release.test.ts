@@ -2,6 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createFeedClient } from "@attestry/core/client";
+import type { Page } from "playwright-core";
 import { mappingWords as words } from "../../../../../packages/portal/src/words/en/register-mapping.ts";
 import { look, openBrowser, openPage, startPortal } from "../../../../../packages/portal/test-kit/browser.ts";
 import { testFile } from "../../../../../packages/portal/test-kit/records.ts";
@@ -13,6 +14,8 @@ function filesOf(name: string) {
   const { nights } = [...officeLayouts, judici].find((layout) => layout.name.includes(name)) ?? assert.fail(name);
   return Object.entries(nights[0] ?? {}).map(([path, content]) => testFile(path, Buffer.from(content)));
 }
+
+const answerNoStatus = (page: Page) => page.getByRole("button", { name: "None: the table has no status" }).click();
 
 test("offices' layouts in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -65,6 +68,7 @@ test("offices' layouts in the browser", async (t) => {
     await page.getByLabel(words.positions.label).fill(positions);
     await page.keyboard.press("Tab");
     await page.getByRole("button", { name: "The column No" }).click();
+    await answerNoStatus(page);
     await page.getByRole("heading", { name: "Record 000001" }).waitFor();
     await page.getByLabel("Keep Last name").check();
     await page.getByText("NA", { exact: true }).waitFor();
@@ -81,6 +85,7 @@ test("offices' layouts in the browser", async (t) => {
     await page.getByLabel(words.positions.label).fill(positions);
     await page.reload();
     await page.getByRole("button", { name: "The column No" }).click();
+    await answerNoStatus(page);
     await page.getByRole("heading", { name: "Record 000001" }).waitFor();
     await fileField.setInputFiles(testFile("other.csv", Buffer.from("Number,First name,Last name\nB-1,Ann,Miller\n")));
     await page.getByRole("heading", { name: "Record B-1" }).waitFor();
