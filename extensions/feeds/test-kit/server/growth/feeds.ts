@@ -39,8 +39,20 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
   }
 
   let lastDocument = 100;
+  let undatedNumbers: string[] = [];
+
+  /** A night looks at each open refusal, up to the limit on listed rows. So nights are measured without these refusals. */
+  async function correctUndatedRows(): Promise<void> {
+    if (undatedNumbers.length === 0) return;
+    const files = browardExport(undatedNumbers.map((number) => ({ number, image: "" })));
+    await takeExport(`night-${lastDocument}-with-dates`, files);
+    undatedNumbers = [];
+  }
+
   /** Each night has a new document, and alters that of the night before, which raises an alarm. */
   async function takeNight(): Promise<string> {
+    await uncounted(correctUndatedRows);
+
     const documents = [{ number: String(lastDocument), grantor: "FORGER,FRED" }, { number: String(++lastDocument) }];
     const files = browardExport(documents.map((document) => ({ ...document, image: "" })));
     const night = await takeExport(`night-${lastDocument}`, files);
@@ -57,12 +69,11 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
 
   return {
     filling: { "take a night": takeNight },
-    // A night looks at each open refusal, up to the limit on listed rows. So they are added after the nights are measured.
     async fillBeforeRoutes() {
-      const numbers = Array.from({ length: lastDocument - 100 }, (_, index) => String(100 + index));
-      const files = browardExport(numbers.map((number) => ({ number, day: "never", image: "" })));
+      undatedNumbers = Array.from({ length: lastDocument - 100 }, (_, index) => String(100 + index));
+      const files = browardExport(undatedNumbers.map((number) => ({ number, day: "never", image: "" })));
       const night = await takeExport(`night-${lastDocument}-undated`, files);
-      assert.equal(night?.counts.refused, numbers.length, JSON.stringify(night));
+      assert.equal(night?.counts.refused, undatedNumbers.length, JSON.stringify(night));
     },
     others: {
       "read a night": () => registrar.getNight(fedRegister, oldNight),
