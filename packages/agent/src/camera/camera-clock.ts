@@ -137,9 +137,10 @@ function earliestStampOf(run: Run, state: TrackState): number {
   return runsOn(run[0], state) ? Math.max(stampMs, state.pace.dueMs - state.offsetMs) : stampMs;
 }
 
+/** Each pause starts a new delay. Measured across two pauses, a backlog would seem to arrive in real time. */
 function continueDelay({ delay, pace, arrivedMs: previousMs }: TrackState, arrivedMs: number): Delay | undefined {
-  if (delay !== undefined) return { ...delay, frameCount: delay.frameCount + 1 };
-  return arrivedMs - previousMs >= minGapMs ? { arrivedMs, timeMs: pace.dueMs, frameCount: 0 } : undefined;
+  if (arrivedMs - previousMs - pace.usualMs >= minGapMs) return { arrivedMs, timeMs: pace.dueMs, frameCount: 0 };
+  return delay && { ...delay, frameCount: delay.frameCount + 1 };
 }
 
 /** Whether the frames since a pause have arrived about as fast as they play, and are enough to tell. */

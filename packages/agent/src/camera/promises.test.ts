@@ -153,6 +153,19 @@ test("the frames that ffmpeg held back before an outage stay before the outage",
   }),
 );
 
+test("a stall right after two outages keeps sound and picture in sync", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 62_000,
+    incidents: [
+      { kind: "the network loses everything", atMs: 14_200, ms: 15_000 },
+      { kind: "the network loses everything", atMs: 29_500, ms: 13_800 },
+      { kind: "the network stalls", atMs: 44_000, ms: 8800 },
+    ],
+  }),
+);
+
 test("an MJPEG camera plays at its own even pace, although the network stalls", { skip }, (t) =>
   checkPromises(t, {
     format: "MJPEG",
