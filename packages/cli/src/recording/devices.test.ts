@@ -1,7 +1,8 @@
 /** Enrolling a device with a code, as a technician does, and listing all devices. */
 import assert from "node:assert/strict";
+import { hash } from "node:crypto";
 import { once } from "node:events";
-import { readdirSync, statSync } from "node:fs";
+import { readdirSync, rmSync, statSync } from "node:fs";
 import { createServer, request } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
@@ -56,6 +57,27 @@ test("a code enrolls one device, which records, stores and reports its health, u
   const before = await run(["verify", join(out, file), ...admin], { home });
   assert.equal(before.code, 0, before.stdout);
   assert.match(before.stdout, /the device was taken back\); this was registered before, and stays good/);
+});
+
+test("a lost device that is enrolled again stores new recordings, but not those of its revoked key", async () => {
+  const data = join(home, "found");
+  const own = ["--server", notary.url, "--data", data];
+  async function enroll(): Promise<void> {
+    const { values } = await runJson(["devices", "add", "found", ...admin], { home });
+    assert.equal((await run(["devices", "enroll", values[0].code, ...own], { home })).code, 0);
+  }
+  const record = ["record", "-", "--name", "found", "--out", join(data, "out"), "--store", ...own];
+  const isStored = async (content: string): Promise<boolean> =>
+    (await run(["vault", "list", hash("sha256", content), ...admin], { home })).stdout.includes("found-");
+
+  await enroll();
+  await run(["devices", "revoke", "found", ...admin], { home });
+  assert.equal((await run(record, { home, input: "while lost" })).code, 3);
+
+  for (const file of ["device.token", "keys/issuer.pem"]) rmSync(join(data, file));
+  await enroll();
+  assert.equal((await run(record, { home, input: "after it was found" })).code, 3);
+  assert.deepEqual([await isStored("while lost"), await isStored("after it was found")], [false, true]);
 });
 
 test("a revocation time is not reported as applied if the key was already revoked as of another time", async () => {

@@ -29,7 +29,7 @@ export async function enrollDevice(options: EnrollOptions, code: string, output:
     throw new AttestryError("USAGE", "--key takes vbs:NAME. Without it, the key is a file in the data folder.");
   const tokenPath = deviceTokenPath(data);
   if (existsSync(tokenPath)) {
-    const message = `This device was enrolled before: ${tokenPath}. To enroll it again, remove that file and ${issuerKeyPath(data)}.`;
+    const message = `This device was enrolled before: ${tokenPath}. To enroll it again, remove that file and ${issuerKeyPath(data)}. See docs/reference/recordings-reference.md#enrollment.`;
     throw new AttestryError("CONFLICT_EXISTS", message, { data: { path: tokenPath } });
   }
   const { status } = await contactNotary(url, data);

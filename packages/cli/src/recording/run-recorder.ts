@@ -295,10 +295,9 @@ async function drainAndReport(
 ): Promise<ExitCode> {
   const drainErrors = await Promise.all(activeSources.map(({ device }) => device.settle(drainTimeoutMs)));
   const drainError = drainErrors.find((error): error is AttestryError => error !== undefined);
-  if (drainError === undefined) {
-    await restoreWatch.settle(drainTimeoutMs);
-    await uploads?.settle();
-  }
+  if (drainError === undefined) await restoreWatch.settle(drainTimeoutMs);
+  if (!drainError?.facts.retry) await uploads?.settle();
+
   const folderHealths = activeSources.flatMap((source) => source.files ?? []);
   const sumOver = (select: (folderHealth: FolderHealth) => number): number =>
     folderHealths.reduce((sum, folderHealth) => sum + select(folderHealth), 0);
@@ -341,6 +340,12 @@ function hasLessFreeThan(fraction: number, folder: string): boolean {
   return bavail < fraction * blocks;
 }
 
+/** Uploads do not wait for statements that the notary refuses. Those of a revoked key are refused forever. */
+function isBehind(device: Device): boolean {
+  const { waitedFor, lastError } = device.status();
+  return waitedFor > maxBacklogSeconds && lastError?.facts.retry !== false;
+}
+
 function startUploads(
   { outFolder, isService }: RecorderSettings,
   target: UploadTarget,
@@ -358,7 +363,7 @@ function startUploads(
       uploads: device.uploads,
       markAsUploaded: device.uploaded,
       uploadAgain: device.uploadAgain,
-      isBehind: () => device.status().waitedFor > maxBacklogSeconds,
+      isBehind: () => isBehind(device),
     })),
     stop: isService ? stop : new AbortController().signal, // a single recording waits until it is uploaded
     isLowOnSpace: isService ? () => hasLessFreeThan(minFreeFraction, outFolder) : undefined,
