@@ -14,6 +14,8 @@ type File = readonly [extension: string, modifiedAt?: string, beside?: readonly 
 const pairs: readonly (readonly [name: string, first: File, pauseMs: number, second: File, isJoined: boolean])[] = [
   ["another card's photo", ["JPG", september], minuteMs, ["MP4", december], false],
   ["a photo of the same moment", ["MP4", december], 0, ["DNG", december], false],
+  ["a transcript that came with its video", ["MP4", december], 0, ["pdf", december], false],
+  ["a report, just before its video", ["DOCX", december], minuteMs, ["MP4", december], false],
   ["another card's subtitles, before the video", ["SRT", september], minuteMs, ["MP4", december], false],
   ["another card's subtitles, after the video", ["MP4", september], 10 * minuteMs, ["SRT", december], false],
   ["subtitles of its date, a week before", ["SRT", december], 7 * dayMs, ["MP4", december], true],

@@ -34,6 +34,9 @@ export function isPhoto({ subject, contentType = "" }: Pick<ObjectFacts, "subjec
   return hasPhotoExtension(subject) || (contentType.startsWith("image/") && !/\.thm$/i.test(subject));
 }
 
+/** A transcript or a report is evidence of its own, which staff redact, withhold and keep apart from the recording. */
+const isDocument = ({ subject }: NewFile): boolean => /\.(pdf|doc[xm]?|odt|rtf|wpd|pages|eml|msg)$/i.test(subject);
+
 function dateGapOf(a: TimedFile, b: TimedFile): number | undefined {
   return a.modifiedAt === undefined || b.modifiedAt === undefined ? undefined : Math.abs(a.modifiedAt - b.modifiedAt);
 }
@@ -57,7 +60,7 @@ function placementOf(sidecar: TimedFile, recording: TimedFile): "beside" | "pair
 /** Whether the two came together, or their dates agree. */
 export function belongTogether(sidecar: TimedFile, recording: TimedFile): boolean {
   const placement = placementOf(sidecar, recording);
-  if (isPhoto(sidecar) || placement === "paired otherwise") return false;
+  if (isPhoto(sidecar) || isDocument(sidecar) || placement === "paired otherwise") return false;
   const lagSeconds = sidecar.signedAt - recording.signedAt;
   // Lying beside each other is not enough, since a dock may never be emptied.
   const areSignedTogether = -maxLeadSeconds <= lagSeconds && lagSeconds <= maxLagSeconds;

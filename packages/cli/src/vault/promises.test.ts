@@ -139,8 +139,13 @@ function addFile(world: World, id: string, content: Uint8Array, recordClass: Mod
   return file;
 }
 
-async function store(world: World, recordClass: ModelClass, content = randomContent(20)): Promise<ModelFile> {
-  const subject = `${world.id}/clip-${world.files.length}.MP4`;
+async function store(
+  world: World,
+  recordClass: ModelClass,
+  content = randomContent(20),
+  fileName = `clip-${world.files.length}.MP4`,
+): Promise<ModelFile> {
+  const subject = `${world.id}/${fileName}`;
   const { id } = await world.office.server.store(content, { subject, recordClass: recordClass.name });
   return addFile(world, id, content, recordClass);
 }
@@ -196,6 +201,12 @@ const filingEvents = [
   defineFileEvent(2, {}, async (world, file) => {
     if (file.original !== undefined) return undefined;
     return `store ${file.name} again, as ${(await store(world, file.recordClass, file.content)).name}`;
+  }),
+
+  defineFileEvent(2, { extension: fc.constantFrom("pdf", "DOCX", "jpg") }, async (world, file, { extension }) => {
+    const fileName = `clip-${world.files.indexOf(file)}.${extension}`;
+    const namesake = await store(world, file.recordClass, randomContent(20), fileName);
+    return `store ${namesake.name}, a ${extension} file with the name of ${file.name}`;
   }),
 
   defineFileEvent(3, { to: firstOrSecond, isOnlyRemoved: oneIn(3) }, async (world, file, { to, isOnlyRemoved }) => {
