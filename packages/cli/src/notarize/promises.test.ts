@@ -177,12 +177,26 @@ const requests = [
 
   defineRequest(6, { all: oneIn(3) }, (world, file, { all }) => async () => {
     if (file.proofOf === undefined) return undefined;
-    const outcome = await world.signer.revoke(file.path, all);
+    const outcome = await world.signer.revoke(file.path, all ? "all" : undefined);
     const versions = new Set([...listVersionsAt(world, file), file.version]);
     if (all && file.proofOf === file.version)
       assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
     if (outcome.status === "done") versions.forEach(withdraw);
     return `revoke ${nameOf(file)}${describe({ all }, outcome)}`;
+  }),
+
+  // The clerk mistypes a new file's number, notarizes the file again, and revokes only the first entry.
+  defineEvent(2, {}, async (world: World) => {
+    const file = addFile(world, newPath(world), addVersion(world));
+    const { path, version } = file;
+    await world.signer.notarize([path], { subject: `${world.id}-mistyped` });
+    const proof = readProofBeside(path);
+
+    const request = { subject: `${world.id}-${world.versions.length}-corrected`, force: true };
+    noteOutcomes(world, [file], await world.signer.notarize([path], request), request);
+    assert.equal((await world.signer.revoke(`${path}.proof.1`, "only")).status, "done");
+    version.copies.push({ bytes: version.bytes, proof, isInForce: false });
+    return `correct the record number of ${nameOf(file)}`;
   }),
 
   // The clerk corrects the file in place, or saves the correction under a new name and names the old file's proof.

@@ -146,8 +146,13 @@ for (const [name, signer] of Object.entries(signers)) {
     await assert.rejects(revoke(a, { ...signer, reason }), /stay in force: entry \d+ \(the same document, record B\)/);
     await revoke(a, { ...signer, reason, only: true });
     assert.deepEqual(await listVerdicts(), ["revoked", "verified", "verified"]);
+    const withoutProof = await verifyFile(form, user);
+    assert.deepEqual([withoutProof.standing.state, withoutProof.statement?.subject], ["in_force", "B"]);
+    assert.match(withoutProof.warnings.join(), /revoked an earlier registration of this content/);
+
     await revoke(b, { ...signer, reason, all: true });
     assert.deepEqual(await listVerdicts(), ["revoked", "revoked", "revoked"]);
+    assert.equal(await verdictOf(form), "revoked");
   });
 }
 

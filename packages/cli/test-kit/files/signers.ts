@@ -26,7 +26,7 @@ export interface Signer {
   readonly hasKey: boolean;
   /** Returns each file's outcome by its path. */
   notarize(paths: readonly string[], request: NotarizeRequest): Promise<Map<string, Outcome>>;
-  revoke(path: string, all: boolean): Promise<Outcome>;
+  revoke(path: string, scope: "all" | "only" | undefined): Promise<Outcome>;
   seal(path: string, out: string, request: { subject: string | undefined; printAddress: boolean }): Promise<Outcome>;
 }
 
@@ -63,7 +63,7 @@ export function createKeySigner(site: Site): Signer {
       if (supersedes !== undefined) options.push("--supersedes", supersedes, "--reason", reason);
       return runForOutcomes(site, ["notarize", ...paths, ...options], paths[0]);
     },
-    revoke: (path, all) => runOne(["revoke", path, "--reason", reason, ...option("--all", all)], path),
+    revoke: (path, scope) => runOne(["revoke", path, "--reason", reason, ...(scope ? [`--${scope}`] : [])], path),
     seal(path, out, { subject, printAddress }) {
       const options = [...option("--subject", subject), ...option("--print-address", printAddress && portal)];
       return runOne(["seal", path, "--out", out, ...options], path);
@@ -88,7 +88,7 @@ export function createTokenSigner(site: Site, token: string): Signer {
       };
       return new Map(await Array.fromAsync(paths, async (path) => [path, await settle(notarize(path, request))]));
     },
-    revoke: (path, all) => settle(revoke(path, { ...options(), reason, all })),
+    revoke: (path, scope) => settle(revoke(path, { ...options(), reason, ...(scope && { [scope]: true }) })),
     seal: (path, out, { subject, printAddress }) =>
       settle(seal(path, { ...options(), out, subject, printAddress: printAddress ? portal : undefined })),
   };

@@ -4,8 +4,15 @@ import { test } from "node:test";
 import { encodeUtf8 } from "../bytes.ts";
 import { type Judgement, lookUp, maxLookedUp, type NotaryClient } from "./index.ts";
 
-/** An entry: its issuer, its result and, if it was withdrawn, the withdrawing entry. */
-type Scripted = readonly [issuer: string, standing: Judgement<number>["standing"], by?: number];
+/** An entry: its issuer, its result, the withdrawing entry if there is one, and its record number. */
+type Scripted = readonly [
+  issuer: string,
+  standing: Judgement<number>["standing"],
+  by?: number | undefined,
+  subject?: string,
+];
+
+const noNumber = "ni:///sha-256;AAAA";
 
 /** The look-up's result for a log of these entries, all with the same hash, and which entries it verified. */
 async function found(log: readonly Scripted[]) {
@@ -13,7 +20,9 @@ async function found(log: readonly Scripted[]) {
   const notary = {
     async find({ limit = 100, cursor = String(log.length) }) {
       const from = Math.max(0, Number(cursor) - Math.min(limit, 500));
-      const entries = log.map(([issuer], index) => ({ index, issuer })).slice(from, Number(cursor));
+      const entries = log
+        .map(([issuer, , , subject = noNumber], index) => ({ index, issuer, subject }))
+        .slice(from, Number(cursor));
       return { entries: entries.reverse(), ...(from > 0 && { next: String(from) }) };
     },
     proofFile: async (index: number) => encodeUtf8(String(index)),
@@ -21,8 +30,8 @@ async function found(log: readonly Scripted[]) {
   const result = await lookUp(notary, new Uint8Array(32), async (proof): Promise<Judgement<number>> => {
     const index = Number(new TextDecoder().decode(proof));
     judged.push(index);
-    const [issuer, standing, by] = log[index] as Scripted;
-    const report = { statement: { issuer }, later: by === undefined ? [] : [{ index: by }] };
+    const [issuer, standing, by, subject = noNumber] = log[index] as Scripted;
+    const report = { statement: { issuer, subject }, later: by === undefined ? [] : [{ index: by }] };
     return { answer: index, standing, report: report as unknown as Judgement<number>["report"] };
   });
   return { ...result, judged };
@@ -84,6 +93,19 @@ test("a later entry by the author replaces a withdrawn one, but an earlier entry
     1,
     "the one that supersedes it",
   );
+});
+
+test("a withdrawal leaves the author's entry under another record number in force, and is reported", async () => {
+  const sameRecord = [
+    ["clerk", "withdrawn", 9, "A"],
+    ["clerk", "stands", undefined, "A"],
+    ["clerk", "stands"],
+    ["mallory", "stands", undefined, "B"],
+  ] as const;
+  assert.equal((await found(sameRecord)).answer, 0);
+
+  const { answer, withdrawn } = await found([...sameRecord, ["clerk", "stands", undefined, "B"]]);
+  assert.deepEqual([answer, withdrawn], [4, [0]]);
 });
 
 test("many entries by others do not hide an earlier one, and reaching the limit is reported", async () => {

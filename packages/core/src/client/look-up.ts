@@ -4,6 +4,7 @@ import type { Report } from "../verify/verify-report.ts";
 import type { EntrySummary } from "./api-types.ts";
 import { collectEntries } from "./find-entries.ts";
 import type { NotaryClient } from "./notary-client.ts";
+import { recordNumberOf } from "./record-number.ts";
 
 /** The result of verifying one entry's proof. */
 export interface Judgement<Result> {
@@ -38,8 +39,9 @@ export const maxLookedUp = 1024;
 
 /**
  * Finds the entry that counts for the content with this hash. The issuer of the earliest proven entry is the author. If
- * that entry is withdrawn, only a later entry of the same issuer can replace it. Storing a file certifies nothing, so
- * such an entry counts only for whoever names it or has its proof.
+ * that entry is withdrawn, only an entry of the same issuer can replace it: one made after the withdrawal, or under
+ * another record number. Storing a file certifies nothing, so such an entry counts only for whoever names it or has its
+ * proof.
  * @throws as `NotaryClient.find`, NOT_FOUND
  */
 export async function lookUp<Result>(
@@ -106,14 +108,18 @@ async function findReplacement<Result>(
 ): Promise<LookUp<Result>> {
   const author = report?.statement?.issuer;
   const withdrawalIndex = Math.max(0, ...(report?.later ?? []).map(({ index }) => index));
+  const isWithdrawnToo = (index: number, subject: string): boolean =>
+    index < withdrawalIndex && [undefined, report?.statement?.subject].includes(recordNumberOf({ subject }));
+
   const others = new Set<string>();
-  for (const { index, issuer } of laterEntries) {
-    if (issuer === author ? index < withdrawalIndex : others.has(issuer)) continue;
+  for (const { index, issuer, subject } of laterEntries) {
+    if (issuer === author ? isWithdrawnToo(index, subject) : others.has(issuer)) continue;
     const next = await judge(index);
     if (next.standing !== "stands") continue;
-    const entryIssuer = next.report?.statement?.issuer ?? issuer;
-    if (entryIssuer !== author) others.add(entryIssuer);
-    else if (index >= withdrawalIndex) return { ...emptyLookUp, answer: next.answer };
+    const signed = next.report?.statement ?? { issuer, subject };
+    if (signed.issuer !== author) others.add(signed.issuer);
+    else if (!isWithdrawnToo(index, signed.subject))
+      return { ...emptyLookUp, answer: next.answer, withdrawn: index < withdrawalIndex ? [answer] : [] };
   }
   return { ...emptyLookUp, answer, others: [...others] };
 }

@@ -355,7 +355,7 @@ function otherEntryWarnings({ report, others, withdrawn }: JudgeResult): string[
   const warnings = withdrawn.map(({ entry, verdict, later }) => {
     if ((entry?.index ?? 0) < (report?.entry?.index ?? 0)) {
       const fact = `the issuer ${verdict === "revoked" ? "revoked" : "replaced"} an earlier registration of this content, entry ${entry?.index}`;
-      return `WARNING: ${fact} (${later[0]?.reason ?? ""}), and then registered it again.`;
+      return `WARNING: ${fact} (${later[0]?.reason ?? ""}). The verdict is about a later registration.`;
     }
     const fact = `the same issuer registered this content again, as entry ${entry?.index}, and that is ${verdict}`;
     return `WARNING: ${fact}: ${later[0]?.reason ?? ""}. Ask the issuer whether this record is affected too.`;

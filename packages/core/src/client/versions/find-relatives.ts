@@ -4,8 +4,8 @@ import { manifestContentType } from "../../document/manifest.ts";
 import type { Statement } from "../../statement/statement.ts";
 import type { EntrySummary } from "../api-types.ts";
 import { maxLookedUp } from "../look-up.ts";
+import { printedNumberOf, recordNumberOf } from "../record-number.ts";
 import { type EntrySource, leafHashHexOf, mayBeInForce } from "./entry-source.ts";
-import { printedNumberOf, recordNumberOf } from "./record-number.ts";
 
 /** What the files on the caller's disk show, and the log does not. Both lists have SHA-256 hashes. */
 export interface KnownRelatives {

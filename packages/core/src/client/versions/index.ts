@@ -2,6 +2,8 @@
  * `@attestry/core/internal/versions`: the rules for registering, replacing and revoking an issuer's files. The command,
  * the library, the portal and the server all use these functions, so keys and tokens follow the same rules.
  */
+
+export { printedNumberOf, recordNumberOf } from "../record-number.ts";
 export { checkMayRegister } from "./check-registration.ts";
 export { type EntrySource, entrySourceOf, hasEnded } from "./entry-source.ts";
 export { findRelatives, type KnownRelatives } from "./find-relatives.ts";
@@ -13,4 +15,3 @@ export {
   parseScope,
   planEnding,
 } from "./plan-ending.ts";
-export { printedNumberOf, recordNumberOf } from "./record-number.ts";

@@ -5,11 +5,11 @@ import { leafHash } from "../../merkle/hash.ts";
 import type { Statement } from "../../statement/statement.ts";
 import type { EntrySummary } from "../api-types.ts";
 import { maxLookedUp } from "../look-up.ts";
+import { recordNumberOf } from "../record-number.ts";
 import { checkOneSuccessor, maxEndings } from "./check-registration.ts";
 import { type EndingClaims, findOriginalRevocation, replacementOf, revocationOf } from "./ending-claims.ts";
 import { type EntrySource, type IssuerEntry, leafHashHexOf, readEntry } from "./entry-source.ts";
 import { findRelatives, type KnownRelatives, type Relatives } from "./find-relatives.ts";
-import { recordNumberOf } from "./record-number.ts";
 
 /**
  * Which entries end with the target: `all` its relatives, its copies in the same `record`, or `only` the target. Without

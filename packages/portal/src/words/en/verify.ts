@@ -213,7 +213,7 @@ export const words = {
   withdrawn: (index: number, reason: string): string =>
     `The same signer registered this content again, as registration ${index}, and revoked that registration: ${reason}. Ask whether this record is affected too.`,
   withdrawnEarlier: (reason: string): string =>
-    `The signer revoked or replaced this file earlier (${reason}), and then registered it again.`,
+    `The signer revoked or replaced an earlier registration of this file (${reason}). The verdict is about a later one.`,
   ownEntry: "Show the file’s own record",
   startOver: "Start over",
   trust: {

@@ -213,7 +213,7 @@ export const words: typeof en = {
   withdrawn: (index: number, reason: string): string =>
     `El mismo firmante registró este contenido otra vez, en la entrada ${index}, y la revocó: ${reason}. Pregunte si también se refería a esta entrada.`,
   withdrawnEarlier: (reason: string): string =>
-    `El firmante revocó o reemplazó este archivo antes (${reason}), y después lo registró otra vez.`,
+    `El firmante revocó o reemplazó una entrada anterior de este archivo (${reason}). El veredicto es sobre una posterior.`,
   ownEntry: "Ver la entrada propia del archivo",
   startOver: "Empezar de nuevo",
   trust: {

@@ -1,5 +1,5 @@
 /** Tells the record numbers that issuers choose from the subjects that stand for "no number". */
-import { encodeHex } from "../../bytes.ts";
+import { encodeHex } from "../bytes.ts";
 
 /** Undefined if the subject is only a hash (RFC 6920). */
 export function recordNumberOf({ subject }: { readonly subject: string }): string | undefined {
