@@ -81,7 +81,7 @@ export function existingProofError(
   }
   const proof = readProofAt(proofPath);
   const differenceTexts = proof === undefined ? [] : describeDifferences(proof, claims);
-  const message = `${file.path} already has a proof, with ${differenceTexts.join(" and ")}. Add --force to attestry notarize to register it again with your options; the earlier proof is kept.`;
+  const message = `${file.path} already has a proof, with ${differenceTexts.join(" and ")}. Add --force to attestry notarize, and name only this file, to register it again with your options; the earlier proof is kept.`;
   return new AttestryError("CONFLICT_EXISTS", message, { data });
 }
 
