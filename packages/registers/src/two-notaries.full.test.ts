@@ -94,7 +94,7 @@ test("if two notaries each deploy a contract for a register, both use the one th
   const used = contexts.map(async (context, at) => {
     const { promise, resolve } = Promise.withResolvers<string>();
     const ledgers = { setLedger: (_: string, { address }: RegisterLedger) => resolve(address.contract) };
-    const openRegister = async (known?: { contract: string }): Promise<RegisterLedger> => {
+    const openRegister = async ([known]: readonly { contract: string }[]): Promise<RegisterLedger> => {
       if (known === undefined) await meet();
       return createMemoryRegisterLedger(known?.contract ?? `${at}a`.repeat(20));
     };

@@ -13,6 +13,7 @@ import { encodeStep, signApproval } from "@attestry/core/register";
 import type { RegisterLedger } from "@attestry/ledger";
 import { nodeOptions } from "../../../../scripts/test/node-options.ts";
 import { testSigner } from "../../../core/test-kit/log.ts";
+import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { localLedger } from "../../../notary/src/notary/anchoring/evm/local-ledger.ts";
 import type { LedgerConfig } from "../../../notary/src/notary/anchoring/ledger-config.ts";
 import { startTestServer, type TestServer, temporaryFolder, trustIn } from "../../../server/test-kit/notary.ts";
@@ -83,6 +84,34 @@ test("a sale counts once the ledger has taken it, and its extract proves that of
   const ledger = { kind: "evm", name: "the land ledger", chainId: 31337, basis: "the trust file" } as const;
   const pinned = { ...ledger, contract: Uint8Array.fromHex(contract.slice(2)), blockHashes: [new Uint8Array(32)] };
   assert.equal((await judge([pinned]))[0], "untrusted", "the block is none that the trust file names");
+});
+
+test("a register returns to its contract after a start on the wrong ledger", async (t) => {
+  const data = temporaryFolder(t);
+  const clientOf = ({ url, token }: TestServer) => createRegisterClient({ url, token });
+  const first = await start(t, data);
+  await sellTitle(first);
+  const { ledger } = await clientOf(first).record("land", "4711");
+  await first.close();
+
+  const wrong = await startTestServer(t, { data, anchoring: [localLedger({ folder: temporaryFolder(t) })] });
+  await eventually(
+    () => clientOf(wrong).proposals("land"),
+    (proposals) => proposals.some(({ changes }) => changes.includes("ledger: changed")),
+  );
+  await wrong.close();
+
+  const client = clientOf(await start(t, data));
+  const record = await eventually(
+    () => client.record("land", "4711"),
+    (candidate) => candidate.ledger?.state === "in force",
+  );
+  assert.equal(record.ledger?.contract, ledger?.contract);
+  await eventually(
+    () => client.proposals("land"),
+    (proposals) => !proposals.some(({ changes }) => changes.includes("ledger: changed")),
+  );
+  await client.extract("land", "4711");
 });
 
 test("a sale that is being sent to the ledger can no longer be refused, and is registered", async (t) => {

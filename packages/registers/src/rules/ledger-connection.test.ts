@@ -19,7 +19,7 @@ test("a register that hides records gets no contract until it has officers to as
     everyMs: 3_600_000,
     everyEntries: 1_000_000,
     registers: Promise.resolve({
-      openRegister: async (address) => createMemoryRegisterLedger(address?.contract ?? deploy()),
+      openRegister: async ([address]) => createMemoryRegisterLedger(address?.contract ?? deploy()),
     }),
     open: () => Promise.reject(new AttestryError("UNAVAILABLE_LEDGER")),
   };

@@ -7,7 +7,7 @@ import { backOff, pause } from "@attestry/core/retry";
 import type { RegisterHost } from "@attestry/notary/internal/anchoring";
 import type { Logger } from "pino";
 import { reevaluatePending } from "../applications/advance-application.ts";
-import type { RegisterContext } from "../store/state/register-context.ts";
+import type { RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { catchUpWithLedger } from "./ledger-catch-up.ts";
 import { awaitsLedgerConsent } from "./ledger-consent.ts";
 import { proposeRenewal, proposeRules } from "./rule-proposals.ts";
@@ -56,7 +56,7 @@ async function connectWithRetries(
       await awaitOfficers(context, register);
       const { entryIndex, rules } = context.ruleBook.current(register);
       const currentAddress = rules.ledger;
-      const ledger = await openRegister((await findProposedContract(context, register)) ?? currentAddress, logParty);
+      const ledger = await openRegister(await listKnownContracts(context, register), logParty);
       if (awaitsLedgerConsent(context.ruleBook.current(register).rules)) {
         await askOfficers(deps, register, ledger.address);
         continue; // they may have approved another notary's contract
@@ -66,6 +66,7 @@ async function connectWithRetries(
         continue;
       if (entryIndex === undefined || !isSameAddress(currentAddress, ledger.address))
         await moveToContract(context, register, ledger.address);
+      await context.transact((writeLock) => dropProposedMoves(writeLock, register, ledger.address));
       context.ledgers.setLedger(register, ledger);
       // Catching up can fail, because a node may have dropped old transactions. It is safe to continue, since each
       // record is also compared with the ledger when it is used.
@@ -130,16 +131,21 @@ async function moveToContract(context: RegisterContext, register: string, addres
   await context.transact((writeLock) => proposeRenewal(writeLock, register));
   await context.renewRules(register);
   if (isSameAddress(context.ruleBook.current(register).rules.ledger, address)) return;
-  const message = `The contract of the register "${register}" is not on this ledger. The office holders must approve a new one: attestry register rules ${register}`;
+  const message = `The contract of the register "${register}" is not on this ledger. Start the server with the ledger that has it. If the contract is lost or outdated, the office holders must approve a new one: attestry register rules ${register}`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });
 }
 
-/** A contract that was deployed for the register earlier and awaits approval. */
-async function findProposedContract(context: RegisterContext, register: string): Promise<LedgerAddress | undefined> {
-  const { reader, ruleBook } = context;
+/** The contract that the rules name comes first. It is followed by those that were deployed earlier and await approval. */
+async function listKnownContracts({ reader, ruleBook }: RegisterContext, register: string): Promise<LedgerAddress[]> {
   const { rules } = ruleBook.current(register);
-  const { ledger } = rules;
-  if (ledger === undefined && !awaitsLedgerConsent(rules)) return undefined;
-  const proposedAddresses = (await reader.listProposals(register)).map(({ text }) => parseRules(text).ledger);
-  return proposedAddresses.find((address) => address !== undefined && !isSameAddress(address, ledger));
+  if (rules.ledger === undefined && !awaitsLedgerConsent(rules)) return [];
+  const proposedRules = (await reader.listProposals(register)).map(({ text }) => parseRules(text));
+  return [rules, ...proposedRules].flatMap(({ ledger }) => ledger ?? []);
+}
+
+/** A start on the wrong ledger proposes a move. Officers who approved it later would abandon a contract that works. */
+async function dropProposedMoves(writeLock: WriteLock, register: string, address: LedgerAddress): Promise<void> {
+  const proposals = await writeLock.reader.listProposals(register);
+  const keptProposals = proposals.filter(({ text }) => isSameAddress(parseRules(text).ledger ?? address, address));
+  if (keptProposals.length < proposals.length) await writeLock.dropProposals(register, keptProposals);
 }

@@ -59,11 +59,11 @@ export interface LedgerMember {
 /** A ledger that can keep registers, too. */
 export interface RegisterHost {
   /**
-   * @param currentAddress The register's current contract. Without it, or if that contract is gone, a new one is deployed.
+   * @param knownAddresses The first of these contracts that is on this ledger is opened. If none is, a new one is deployed.
    * @param log The log as a party. The contract accepts only steps that its key has signed.
    * @throws UNAVAILABLE_LEDGER, POLICY_LEDGER
    */
-  openRegister(currentAddress: LedgerAddress | undefined, log: RegisterParty): Promise<RegisterLedger>;
+  openRegister(knownAddresses: readonly LedgerAddress[], log: RegisterParty): Promise<RegisterLedger>;
 }
 
 export interface OpenLedger {

@@ -96,14 +96,14 @@ export function createRegisterHost(
   getDeployer: () => Promise<EvmAccount> = async () => options.account,
 ): RegisterHost {
   return {
-    async openRegister(currentAddress, log) {
-      if (currentAddress?.chainId === options.chainId) {
-        const openCurrent = () => evm.openRegisterLedger(options, `0x${currentAddress.contract}`, log);
-        const ledger = await openCurrent()
+    async openRegister(knownAddresses, log) {
+      for (const { contract } of knownAddresses.filter(({ chainId }) => chainId === options.chainId)) {
+        const openKnown = () => evm.openRegisterLedger(options, `0x${contract}`, log);
+        const ledger = await openKnown()
           .catch(async (error: unknown) => {
             if (!isAttestryError(error) || error.data["reason"] !== "no-contract") throw error;
             await checkAllNodes(evm, options.url);
-            return openCurrent();
+            return openKnown();
           })
           .catch(fallbackIf(isContractGone, undefined));
         if (ledger !== undefined) return ledger;

@@ -28,12 +28,13 @@ export async function guardLocalHost(
    */
   const foreignContracts = new Set<string | undefined>();
   return {
-    async openRegister(currentAddress, log) {
+    async openRegister(knownAddresses, log) {
+      const [currentAddress] = knownAddresses;
       if (!foreignContracts.has(currentAddress?.contract)) {
-        const ledger = await host.openRegister(currentAddress, log);
+        const ledger = await host.openRegister(knownAddresses, log);
         if (
           currentAddress === undefined ||
-          isSameAddress(currentAddress, ledger.address) ||
+          knownAddresses.some((address) => isSameAddress(address, ledger.address)) ||
           peers.status().running === 1
         )
           return ledger;

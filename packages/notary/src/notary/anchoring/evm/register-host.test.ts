@@ -13,7 +13,7 @@ test("a register gets a new contract only once all nodes show that its own is go
   const url = evm.createChainClient([chain.url, otherNode.url], { chainId });
   const host = createRegisterHost(evm, { url, chainId, account, finality: 0 }, accountOf("the anchors").address);
   const address = { chainId, contract: "5a".repeat(20) };
-  const open = () => host.openRegister(address, "ab".repeat(32));
+  const open = () => host.openRegister([address], "ab".repeat(32));
   otherNode.faultOf = () => "refuse";
   await assert.rejects(open(), { code: "UNAVAILABLE_LEDGER" });
   assert.equal(await chain.control("eth_getTransactionCount", account.address, "pending"), "0x0");
