@@ -14,6 +14,8 @@ const questionTexts: Readonly<Record<MappingQuestion["code"], (subject: string) 
   lender: (column) => `Does "${column}" name a lender?`,
   role: (column) => `Does "${column}" say that this person is not a holder? If so, remove the row.`,
   ended: (column) => `Does "${column}" say that something has ended? If so, remove that from the table.`,
+  sealed: (column) =>
+    `Does "${column}" say that a record is sealed? If so, write "existence" for such rows in a column for the field "confidential".`,
   "area-parts": (columns) => `Are ${columns} the parts of one area?`,
   unit: (column) => `In which unit is "${column}"?`,
   currency: (column) => `In which currency is "${column}"?`,

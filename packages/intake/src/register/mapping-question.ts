@@ -7,7 +7,7 @@ export type MappingJson = Readonly<Record<string, unknown>>;
 /** How a column's values are written. `date`: what becomes of those that are no date. */
 type FormatSettingCode = "unit" | "currency" | "order" | "mark" | "date";
 /** What a column outside the mapping may say. */
-type UnmappedColumnCode = "further-holder" | "share" | "lender" | "role" | "ended";
+type UnmappedColumnCode = "further-holder" | "share" | "lender" | "role" | "ended" | "sealed";
 /** Which columns decide a record's standing, and what a text of the state's column means. */
 type StandingCode = "state" | "end-date" | "meaning";
 

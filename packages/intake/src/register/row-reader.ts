@@ -30,6 +30,7 @@ import { createMergedCellCheck } from "./merged-cells.ts";
 import { findMisplacedRows, type MisplacedRow } from "./misplaced-rows.ts";
 import { createParcelReader } from "./parcel-reader.ts";
 import type { DecimalMark } from "./parse-number.ts";
+import { findSealColumns } from "./sealed-rows.ts";
 import { createStateReader, findStandingRefusal, type StandingTerms } from "./standing.ts";
 import { findUnmappedColumns } from "./unmapped-columns.ts";
 
@@ -87,7 +88,10 @@ export function createRowReader(
     mapping.isOwn ? createPlainReader : ignorePlaceholders(createPlainReader, mapping, use);
   const readHolders = createHoldersReader(table, createReader, mapping, hasHolders);
   const parcelReader = createParcelReader(table, createPlainReader, mapping, decimal);
-  const unmappedColumns = findUnmappedColumns(table, mapping, hasHolders);
+  const unmappedColumns = [
+    ...findUnmappedColumns(table, mapping, hasHolders),
+    ...findSealColumns(table, mapping, standing),
+  ];
   const readEntry = createEntryReader(createReader, {
     ...mapping,
     ...(mapping.until && { until: toDaySource(table, mapping.until) }),

@@ -48,6 +48,26 @@ test("a table with only the register's own columns raises no question", async ()
   assert.equal((await plan("number,holder,share,parcel\n1,Al,1,P1", land)).records.length, 1);
 });
 
+test("an order that the table calls sealed is not imported as a public one", async () => {
+  const outcomeOf = async (column: string, cell: string, answers: object = {}) => {
+    const mapping = { number: "No", fields: { judge: "Judge", kept: column }, ...answers };
+    const { records, refused } = await plan(`No,Judge,${column}\n1,Jo,${cell}`, { ...orders, mapping });
+    return [...records.map(() => "imported"), ...refused.map(({ question }) => question?.code)].join();
+  };
+
+  assert.equal(await outcomeOf("Sealed", "Y"), "sealed");
+  assert.equal(await outcomeOf("SEAL_DATE", "2026-03-14"), "sealed");
+  assert.equal(await outcomeOf("Access", "Under seal"), "sealed");
+  assert.equal(await outcomeOf("S", "Sealed", { state: "S", states: { Sealed: "in force" } }), "sealed");
+
+  for (const cell of ["N", "No", "0", "NULL", ""]) assert.equal(await outcomeOf("Sealed", cell), "imported", cell);
+  assert.equal(await outcomeOf("Address", "Confidential"), "imported");
+  assert.equal(await outcomeOf("Date Unsealed", "2026-03-14"), "imported");
+  assert.equal(await outcomeOf("Sealed", "Y", { ignore: ["Sealed"] }), "imported");
+  assert.equal(await outcomeOf("Sealed", "existence", { fields: { confidential: "Sealed" } }), "imported");
+  assert.equal(await outcomeOf("Sealed", "seal", { entry: "Sealed" }), "imported");
+});
+
 test("a status that is not understood is a question until the mapping explains it", async () => {
   for (const cell of ["Dismissed", "DISM", "Revoked", "N/A", ""]) {
     const text = `No,Judge,S\n1,Jo,${cell}`;

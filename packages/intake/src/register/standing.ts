@@ -23,6 +23,8 @@ export interface StandingTerms {
   readonly meanings: readonly string[];
   /** The field with a record's last day, if records expire. */
   readonly endField: string | undefined;
+  /** The field that hides a record from the public, if the rules have one. */
+  readonly confidentialField: string | undefined;
   /** The fields of the register's rules and profile. */
   readonly fields: readonly string[];
 }
@@ -33,6 +35,7 @@ export function standingTermsOf(rules: Rules, ruleFields: readonly string[], pro
     states: [...rules.states, ...otherStates],
     meanings: [inForceMeaning, ...otherStates, notImportedMeaning],
     endField: rules.expires,
+    confidentialField: rules.visibility.confidentialBy,
     fields: [...ruleFields, ...Object.keys(profile?.fields ?? {}), "outline"],
   };
 }

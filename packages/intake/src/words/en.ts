@@ -34,6 +34,7 @@ export const reasonMessages = {
   "sheet-error": "it has the spreadsheet's error {0} in place of a value",
   struck: "its {0} is struck through; remove what has ended from the table, or else the line through it",
   ended: 'its "{0}" is "{1}", so the record or its entry may have ended; remove what has ended from the table',
+  sealed: 'its "{0}" is "{1}", so the record may be sealed, but the public would see it',
   "not-in-force": 'its state "{0}" is not one of those in force: {1}',
   "no-state-column": "it is not known which column has its status",
   "no-end-date-column": "it is not known which column has its end date",

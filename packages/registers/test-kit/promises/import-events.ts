@@ -17,6 +17,7 @@ interface Row {
   readonly number: string;
   readonly state: string;
   readonly endDate: string;
+  readonly isSealed: boolean;
 }
 
 interface TableChoices {
@@ -41,12 +42,19 @@ function writeTable({ template, rules }: World, rows: readonly Row[], choices: T
   const stateColumn = hasOwnNames && !isField ? choices.stateColumn : "state";
   const numberColumn = hasOwnNames ? "Record No" : "number";
   const endColumn = rules.expires && (hasOwnNames ? choices.endColumn : rules.expires);
+  const sealColumn = rows.some(({ isSealed }) => isSealed) ? "Sealed" : undefined;
 
   const names = template.columns.map(([name, ownName]) => (hasOwnNames ? ownName : name));
   const values = template.columns.map(([, , value]) => value);
   const lines = [
-    [numberColumn, ...names, stateColumn, endColumn],
-    ...rows.map(({ number, state, endDate }) => [number, ...values, state, endColumn && endDate]),
+    [numberColumn, ...names, stateColumn, endColumn, sealColumn],
+    ...rows.map(({ number, state, endDate, isSealed }) => [
+      number,
+      ...values,
+      state,
+      endColumn && endDate,
+      sealColumn && (isSealed ? "Y" : "N"),
+    ]),
   ];
   const text = lines.map((cells) => cells.filter((cell) => cell !== undefined).join(",")).join("\n");
   return { text, numberColumn, stateColumn, endColumn };
@@ -105,16 +113,17 @@ async function importTable({ office }: World, table: OldTable): Promise<number |
 /** @returns whether the register has the row's record in force */
 async function checkRow(
   world: World,
-  { number, state, endDate }: Row,
+  { number, state, endDate, isSealed }: Row,
   { text, endColumn }: OldTable,
 ): Promise<boolean> {
   const { office, template } = world;
   const isActive = [template.inForce, ...statesInForce].includes(state);
   const isInForce = isActive && (endColumn === undefined || futureDates.includes(endDate));
-  const isPlain = isInForce && (endColumn === undefined || endDate === futureDates[0]);
+  const isPlain = isInForce && !isSealed && (endColumn === undefined || endDate === futureDates[0]);
 
   const shown = await unlessRefused(office.staff().record(office.register, number));
   const isShownInForce = shown?.state === template.inForce;
+  assert.ok(!isSealed || shown === undefined, `${number} is sealed, but was imported from this table:\n${text}`);
   assert.ok(isInForce || !isShownInForce, `${number} was imported as in force from this table:\n${text}`);
   assert.ok(isShownInForce || !isPlain, `${number} is in force, but was not imported from this table:\n${text}`);
 
@@ -126,6 +135,7 @@ async function checkRow(
 const rowChoices = fc.record({
   state: fc.oneof(fc.constantFrom(...statesInForce), fc.constantFrom(...otherStates)),
   endDate: fc.oneof(fc.constantFrom(...futureDates), fc.constantFrom(...otherDates)),
+  isSealed: oneIn(3),
 });
 
 export const importEvent: StoryEvent<World> = defineEvent(
@@ -137,11 +147,12 @@ export const importEvent: StoryEvent<World> = defineEvent(
     endColumn: fc.constantFrom("Expiration Date", "Valid Until", "Good Through"),
   },
   async (world: World, choices) => {
-    const plainRow = { state: templatesWord, endDate: futureDates[0] as string };
-    const rows = [plainRow, ...choices.rows].map(({ state, endDate }) => ({
+    const plainRow = { state: templatesWord, endDate: futureDates[0] as string, isSealed: false };
+    const rows = [plainRow, ...choices.rows].map(({ state, endDate, isSealed }) => ({
       number: newText(),
       state: state === templatesWord ? world.template.inForce : state,
       endDate,
+      isSealed: isSealed && world.template.register === "court-orders",
     }));
     const table = writeTable(world, rows, choices);
     const previewedCount = await importTable(world, table);

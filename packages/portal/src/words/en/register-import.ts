@@ -39,6 +39,8 @@ const ask: Readonly<Record<MappingQuestion["code"], Say<string>>> = {
   lender: (column) => `Does ${column} name a lender? Each loan needs a row of its own.`,
   role: (column) => `Does ${column} say that this person is not an owner? If so, remove the row from the table.`,
   ended: (column) => `Does ${column} say that something has ended? If so, remove that from the table.`,
+  sealed: (column) =>
+    `Does ${column} say that a record is sealed? If so, write “existence” for such rows in a column, and choose it under “Hidden from the public”.`,
   "area-parts": (columns) => `Are ${columns} the parts of one area?`,
   unit: (column) => `In which unit is ${column}?`,
   currency: (column) => `In which currency is ${column}? Others are listed under “Currency”.`,

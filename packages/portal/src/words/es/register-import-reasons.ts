@@ -37,6 +37,7 @@ export const reasons: ReasonMessages = {
   struck: "su celda de {0} está tachada; quite de la tabla lo que haya terminado, o quite el tachado",
   ended:
     "“{0}” dice “{1}”, así que la inscripción o su gravamen puede haber terminado; quite de la tabla lo que haya terminado",
+  sealed: "“{0}” dice “{1}”, así que la inscripción puede estar sellada, pero el público la vería",
   "not-in-force": "su estado “{0}” no es uno de los vigentes: {1}",
   "no-state-column": "no se sabe qué columna tiene su estado",
   "no-end-date-column": "no se sabe qué columna tiene su fecha de fin",

@@ -154,6 +154,8 @@ export const words: typeof en = {
     lender: (column) => `¿Nombra ${column} a un acreedor? Cada préstamo necesita su propia fila.`,
     role: (column) => `¿Dice ${column} que esta persona no es titular? Si es así, quite la fila de la tabla.`,
     ended: (column) => `¿Dice ${column} que algo ha terminado? Si es así, quítelo de la tabla.`,
+    sealed: (column) =>
+      `¿Dice ${column} que una inscripción está sellada? Si es así, escriba “existence” para esas filas en una columna y elíjala en “Oculto al público”.`,
     "area-parts": (columns) => `¿Son ${columns} las partes de una misma superficie?`,
     unit: (column) => `¿En qué unidad está ${column}?`,
     currency: (column) => `¿En qué moneda está ${column}? Hay otras en “Moneda”.`,
