@@ -12,7 +12,7 @@ const record: RegisterRecord = {
   since: 1,
   state: "in force",
   holders: [],
-  entries: [{ id: "17.0", kind: "mortgage", rank: 1, amount: 25_000_000, currency: "EUR" }],
+  entries: [{ id: "17.0", kind: "mortgage", rank: 2, amount: 25_000_000, currency: "EUR" }],
   parcels: [],
   fields: [],
   links: [
@@ -53,6 +53,10 @@ test("an instrument is on record, with the later ones that refer to it", () => {
   assert.match(print({ record: "1", isUnclear: true, laterInstruments }), /On record\. Read .* 9 of 2026-12-03 .*WREN/);
   assert.match(print({ record: "1", instrumentsChanged: { entryIndex: 4 } }), /On record\. Recording does not prove/);
   assert.doesNotMatch(print(), /On record/);
+});
+
+test("the only mortgage has rank 1, although an earlier one has left a gap", () => {
+  assert.match(print(), /17\.0, rank 1,/);
 });
 
 test("a record is shown with the titles that it freezes, its predecessors, amounts and pending changes", () => {

@@ -10,11 +10,17 @@ import type {
   StepChange,
 } from "@attestry/core/client";
 import { isNotableChange } from "@attestry/core/internal/day-book";
-import { describeVoid, findVoidingOrder, isCanceledRecord, listCorrections } from "@attestry/core/internal/register";
+import {
+  describeVoid,
+  findVoidingOrder,
+  isCanceledRecord,
+  listCorrections,
+  priorityOf,
+} from "@attestry/core/internal/register";
 import { describeStanding } from "@attestry/core/internal/report";
 import { standingOfVersion } from "@attestry/core/internal/standing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import { frozenBy } from "@attestry/core/register";
+import { frozenBy, sortByRank } from "@attestry/core/register";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { formatNumber } from "../terminal/progress.ts";
@@ -46,7 +52,8 @@ export function printRecord(
     );
   for (const { share, name, party } of holders)
     output.line(`  holder      ${share}  ${sanitize(name ?? `(name not shown) ${party}`)}`);
-  for (const entry of entries) output.line(`  ${sanitize(entry.kind).padEnd(11)} ${sanitize(formatEntry(entry))}`);
+  for (const entry of sortByRank(entries))
+    output.line(`  ${sanitize(entry.kind).padEnd(11)} ${sanitize(formatEntry(entry, priorityOf(entry, entries)))}`);
   for (const parcel of parcels)
     output.line(
       `  parcel      ${sanitize(parcel.number)}${parcel.area === undefined ? "" : `, ${formatNumber(parcel.area)} m²`}`,
@@ -150,13 +157,16 @@ function formatFreeze(
   return frozen === false ? `${title}: not frozen now` : title;
 }
 
-function formatEntry({ id, name, text, party, rank, amount, currency, until, order }: RegisterEntry): string {
+function formatEntry(
+  { id, name, text, party, amount, currency, until, order }: RegisterEntry,
+  priority?: number,
+): string {
   const beneficiary = name ?? party;
   return [
     id,
     ...(beneficiary === undefined ? [] : [beneficiary]),
     ...(text === undefined ? [] : [`"${text}"`]),
-    ...(rank === undefined ? [] : [`rank ${rank}`]),
+    ...(priority === undefined ? [] : [`rank ${priority}`]),
     ...(amount === undefined ? [] : [`amount ${formatAmount({ amount, currency })}`]),
     ...(until === undefined ? [] : [`until ${formatZonedTime(until)}`]),
     ...(order === undefined ? [] : [`by the court's order ${order}`]),

@@ -2062,7 +2062,7 @@ export interface RedactionJob {
   readonly error?: MediaFailure;
 }
 
-/** A charge, restriction or notice; charges come in order of rank */
+/** A charge, restriction or notice */
 export interface RegisterEntry {
   readonly id: string;
   readonly kind: string;
@@ -2071,6 +2071,7 @@ export interface RegisterEntry {
   readonly name?: string;
   /** What it is for; shown to those who see names */
   readonly text?: string;
+  /** The lowest rank is paid first. Ranks can have gaps. */
   readonly rank?: number | undefined;
   /** Number of the underlying court order */
   readonly order?: string;

@@ -115,7 +115,7 @@ export {
 } from "./proofs-only.ts";
 export { endReasonOfStep, forceOf } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
-export { haveSameParcels } from "./record-state.ts";
+export { haveSameParcels, priorityOf } from "./record-state.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { serviceKind } from "./register-kind.ts";
 export { isBlockingKind } from "./register-rules.ts";

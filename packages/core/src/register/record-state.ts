@@ -55,7 +55,7 @@ export interface RecordEntry {
   readonly kind: string;
   /** The entry's holder. */
   readonly party?: RegisterParty | undefined;
-  /** A charge's rank, unique within its record: rank 1 is paid first. */
+  /** Orders a record's charges: the lowest rank is paid first. Ranks are unique, but can have gaps. */
   readonly rank?: number | undefined;
   /** For charges whose sums are public: in the smallest unit of the currency. */
   readonly amount?: number | undefined;
@@ -133,6 +133,15 @@ export interface RecordState {
 /** The record's charges, first rank first. */
 export function charges({ entries }: RecordState): RecordEntry[] {
   return entries.filter(({ rank }) => rank !== undefined).sort((a, b) => (a.rank ?? 0) - (b.rank ?? 0));
+}
+
+/** The place in which a charge is paid, counted from 1 without the gaps that ended charges leave in the ranks. */
+export function priorityOf(
+  { rank }: Pick<RecordEntry, "rank">,
+  entries: readonly Pick<RecordEntry, "rank">[],
+): number | undefined {
+  if (rank === undefined) return undefined;
+  return entries.filter((other) => other.rank !== undefined && other.rank < rank).length + 1;
 }
 
 /** Everybody who has a share in the record or an entry on it. */

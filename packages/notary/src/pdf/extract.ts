@@ -17,10 +17,11 @@ import {
   localize,
   type Profile,
   parseStepName,
+  priorityOf,
   profileLabelOf,
   type TermGroup,
 } from "@attestry/core/internal/register";
-import { isByName, type Money } from "@attestry/core/register";
+import { isByName, type Money, sortByRank } from "@attestry/core/register";
 import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
 import { formatIfDate, type TimeStyle } from "./localization.ts";
@@ -224,10 +225,13 @@ function entryRows(
   { entries }: RegisterRecord,
   { messages: { entries: entryMessages }, labelFor, formatTime, money }: ExtractFormatters,
 ): LabeledRow[] {
-  return entries.map(({ id, kind, name, text, rank, amount, currency, until }) => {
+  return sortByRank(entries).map((entry) => {
+    const { id, kind, name, text, amount, currency, until } = entry;
+    const priority = priorityOf(entry, entries);
+
     const details: string[] = [];
     if (text !== undefined) details.push(text);
-    if (rank !== undefined) details.push(entryMessages.rank(rank));
+    if (priority !== undefined) details.push(entryMessages.rank(priority));
     if (amount !== undefined)
       details.push(currency === undefined ? entryMessages.amount(amount) : money({ amount, currency }));
     if (until !== undefined) details.push(entryMessages.until(formatTime(until)));

@@ -84,6 +84,17 @@ test("a mistake with later entries", async (t) => {
     assert.deepEqual(await record.describe(), await (await office.open("land", keyedTitle, right, second)).describe());
   });
 
+  await t.test("a corrected first mortgage has priority 1 on the extract", { skip: noPdfText }, async () => {
+    const record = await office.open("land", keyedTitle);
+    const application = await record.take(mortgage);
+    const second = await record.take({ step: "charge", change: [add("mortgage", stranger)] });
+    const correction = await record.correct({ application, entries: { [`${application}.0`]: { amount: 60 } } });
+
+    const { pdf } = await office.admin.extract("land", record.number);
+    const lines = `Mortgage ${correction}\\.1\\b.*priority 1\\b.*Mortgage ${second}\\.0\\b.*priority 2\\b`;
+    assert.match(textOf(pdf), new RegExp(lines, "s"));
+  });
+
   await t.test("a respelled owner keeps the right name when a sale is canceled", async () => {
     const record = await office.open("land");
     const application = await record.take(keylessTitle);

@@ -192,13 +192,13 @@ export const recordSchema = defineResource(
       }),
     ),
     entries: Type.Array(
-      defineResource("RegisterEntry", "A charge, restriction or notice; charges come in order of rank", {
+      defineResource("RegisterEntry", "A charge, restriction or notice", {
         id: Type.String(),
         kind: Type.String(),
         party: Type.Optional(hashSchema),
         name: Type.Optional(Type.String()),
         text: optionalText("What it is for; shown to those who see names"),
-        rank: Type.Optional(uintSchema),
+        rank: Type.Optional({ ...uintSchema, description: "The lowest rank is paid first. Ranks can have gaps." }),
         order: optionalText("Number of the underlying court order"),
         amount: Type.Optional({ ...uintSchema, description: "In the smallest unit of the currency" }),
         currency: optionalText("ISO 4217"),

@@ -9,16 +9,18 @@ import { unlessRefused, type World } from "./world.ts";
 /** That somebody has applied for one of these steps is itself a secret. */
 const secretSteps = ["seal-record", "unseal-record", "expunge", "adopt", "replace", "open-original"];
 
-/** Promise 1: an extract shows that an application is pending. */
+/** Promises 1 and 2: an extract shows the pending applications, and numbers the charges without gaps. */
 export const extractEvent: StoryEvent<World> = defineEvent(
   1,
   {},
-  async ({ office, template, records, focus, pending }: World) => {
+  async ({ office, template, rules, records, focus, pending }: World) => {
     const applications = [...pending].filter(({ record }) => record === focus);
-    if (focus === undefined || records.get(focus)?.state !== template.inForce || applications.length === 0)
-      return undefined;
+    if (focus === undefined || records.get(focus)?.state !== template.inForce) return undefined;
 
     const { entries, history } = records.get(focus) as TrueRecord;
+    const charges = entries.filter(({ kind }) => rules.entries[kind]?.ranked);
+    if (applications.length === 0 && charges.length === 0) return undefined;
+
     const isSealed = history.includes("adopt") || entries.some(({ kind }) => kind === "seal");
     const issuing = office.staff().extract(office.register, focus);
     const { pdf } = (await (isSealed ? unlessRefused(issuing) : issuing)) ?? {};
@@ -32,6 +34,10 @@ export const extractEvent: StoryEvent<World> = defineEvent(
         `the extract ${isShown ? "reveals" : "omits"} ${nameOf(application)}`,
       );
     }
+
+    const printedPriorities = Array.from(text.matchAll(/priority (\d+)/g), ([, priority]) => Number(priority));
+    const priorities = charges.map((_, index) => index + 1);
+    assert.deepEqual(printedPriorities, priorities, `the extract of ${focus} has the priorities ${printedPriorities}`);
     return `issue an extract of ${focus}`;
   },
 );

@@ -2,6 +2,7 @@
 
 import type { StepChange } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
+import { priorityOf } from "@attestry/core/internal/register";
 import { assertAllShown } from "@attestry/core/internal/signing";
 import {
   type Change,
@@ -68,8 +69,10 @@ function ChangeLine({
   const labels = terms.change;
   const displayContext = { terms, people };
   const renderEntry = (id: string): VNode | string => {
-    const entry = recordBefore?.entries.find((candidate) => candidate.id === id);
-    if (entry !== undefined) return <EntryLine {...displayContext} entry={entry} />;
+    const entries = recordBefore?.entries ?? [];
+    const entry = entries.find((candidate) => candidate.id === id);
+    if (entry !== undefined)
+      return <EntryLine {...displayContext} entry={entry} priority={priorityOf(entry, entries)} />;
     if (historyChange === undefined) return labels.formerEntry(id);
     const { role, from, amount, currency } = historyChange;
     return (

@@ -2,13 +2,14 @@
 
 import { formatAmount } from "@attestry/core/internal/amount";
 import { formatExactArea, localeOf } from "@attestry/core/internal/format";
+import { priorityOf } from "@attestry/core/internal/register";
 import {
-  charges,
   type Holder,
   isByName,
   type Parcel,
   type RecordEntry,
   type RecordState,
+  sortByRank,
 } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Time } from "../../parts/time.tsx";
@@ -74,8 +75,7 @@ export function EntryList({
   badge,
   texts,
 }: RecordStateProps & { readonly texts?: ReadonlyMap<string, string | undefined> }): VNode | null {
-  const rankedCharges = charges(state);
-  const entries = [...rankedCharges, ...state.entries.filter(({ rank }) => rank === undefined)];
+  const entries = sortByRank(state.entries);
   if (entries.length === 0) return null;
   return (
     <ul class="charges">
@@ -84,7 +84,7 @@ export function EntryList({
         return (
           <li key={entry.id} class={isMarked ? "charges__one charges__one--marked" : "charges__one"}>
             <span>
-              <EntryLine terms={terms} people={people} entry={entry} />
+              <EntryLine terms={terms} people={people} entry={entry} priority={priorityOf(entry, entries)} />
               {texts?.get(entry.id) && `: ${texts.get(entry.id)}`}
             </span>
             {isMarked && <Badge text={badge} />}
@@ -103,13 +103,14 @@ export function formatParcels(parcels: readonly Parcel[], language: string): str
 }
 
 export interface EntryLineProps extends DisplayContext {
-  readonly entry: Pick<RecordEntry, "kind" | "party" | "amount" | "currency" | "until" | "rank" | "digest">;
+  readonly entry: Pick<RecordEntry, "kind" | "party" | "amount" | "currency" | "until" | "digest">;
+  readonly priority?: number | undefined;
 }
 
 /** "Mortgage for Kent Bank, $250,000.00, rank 1" */
-export function EntryLine({ terms, people, entry }: EntryLineProps): VNode {
+export function EntryLine({ terms, people, entry, priority }: EntryLineProps): VNode {
   const { language } = useShell();
-  const { kind, party, amount, currency, until, rank, digest } = entry;
+  const { kind, party, amount, currency, until, digest } = entry;
   const note = people.valueOf(digest);
   return (
     <span>
@@ -129,7 +130,7 @@ export function EntryLine({ terms, people, entry }: EntryLineProps): VNode {
             : formatAmount({ amount, currency }, language)}
         </>
       )}
-      {rank !== undefined && <>, {terms.rank(rank)}</>}
+      {priority !== undefined && <>, {terms.rank(priority)}</>}
       {until !== undefined && (
         <>
           , {terms.until} <Time at={until} isDateOnly />

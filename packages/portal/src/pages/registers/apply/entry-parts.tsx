@@ -2,7 +2,7 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { isMarkKind, sealKind } from "@attestry/core/internal/register";
+import { isMarkKind, priorityOf, sealKind } from "@attestry/core/internal/register";
 import { currencies, mayNameTaker, parseMoney } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
@@ -150,7 +150,7 @@ export function EndEntriesPart({ words, form, record, draft, updateDraft, people
           isChecked={draft.endedEntryIds.includes(entry.id)}
           onChange={(isOn) => updateDraft({ endedEntryIds: toggleItem(draft.endedEntryIds, entry.id, isOn) })}
         >
-          <EntryLine terms={terms} people={people} entry={entry} />
+          <EntryLine terms={terms} people={people} entry={entry} priority={priorityOf(entry, record?.entries ?? [])} />
           {texts.get(entry.id) && ` “${texts.get(entry.id)}”`}
         </Checkbox>
       ))}

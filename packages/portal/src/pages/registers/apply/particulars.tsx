@@ -177,7 +177,7 @@ export function RanksPart({ words, record, draft, updateDraft, people }: PartWit
           const entry = rankedCharges.find((charge) => charge.id === id);
           return (
             <li key={id}>
-              {entry && <EntryLine terms={terms} people={people} entry={{ ...entry, rank: undefined }} />}
+              {entry && <EntryLine terms={terms} people={people} entry={entry} />}
               {index > 0 && (
                 <Button variant="unstyled" onClick={() => moveUp(index)}>
                   {apply.moveUp} <span class="usa-sr-only">{id}</span>
