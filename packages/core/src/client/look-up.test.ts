@@ -15,7 +15,7 @@ type Scripted = readonly [
 const noNumber = "ni:///sha-256;AAAA";
 
 /** The look-up's result for a log of these entries, all with the same hash, and which entries it verified. */
-async function found(log: readonly Scripted[]) {
+async function found(log: readonly Scripted[], verdict = "revoked") {
   const judged: number[] = [];
   const notary = {
     async find({ limit = 100, cursor = String(log.length) }) {
@@ -31,7 +31,7 @@ async function found(log: readonly Scripted[]) {
     const index = Number(new TextDecoder().decode(proof));
     judged.push(index);
     const [issuer, standing, by, subject = noNumber] = log[index] as Scripted;
-    const report = { statement: { issuer, subject }, later: by === undefined ? [] : [{ index: by }] };
+    const report = { verdict, statement: { issuer, subject }, later: by === undefined ? [] : [{ index: by }] };
     return { answer: index, standing, report: report as unknown as Judgement<number>["report"] };
   });
   return { ...result, judged };
@@ -95,7 +95,7 @@ test("a later entry by the author replaces a withdrawn one, but an earlier entry
   );
 });
 
-test("a withdrawal leaves the author's entry under another record number in force, and is reported", async () => {
+test("a revocation leaves the author's entry under another record number in force, and is reported", async () => {
   const sameRecord = [
     ["clerk", "withdrawn", 9, "A"],
     ["clerk", "stands", undefined, "A"],
@@ -106,6 +106,12 @@ test("a withdrawal leaves the author's entry under another record number in forc
 
   const { answer, withdrawn } = await found([...sameRecord, ["clerk", "stands", undefined, "B"]]);
   assert.deepEqual([answer, withdrawn], [4, [0]]);
+});
+
+test("content that was replaced, or revoked without a record number, stays ended under an older number", async () => {
+  const numbered = ["clerk", "stands", undefined, "B"] as const;
+  assert.equal((await found([["clerk", "withdrawn", 9, "A"], numbered], "superseded")).answer, 0);
+  assert.equal((await found([["clerk", "withdrawn", 9], numbered])).answer, 0);
 });
 
 test("many entries by others do not hide an earlier one, and reaching the limit is reported", async () => {

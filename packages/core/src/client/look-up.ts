@@ -39,9 +39,9 @@ export const maxLookedUp = 1024;
 
 /**
  * Finds the entry that counts for the content with this hash. The issuer of the earliest proven entry is the author. If
- * that entry is withdrawn, only an entry of the same issuer can replace it: one made after the withdrawal, or under
- * another record number. Storing a file certifies nothing, so such an entry counts only for whoever names it or has its
- * proof.
+ * that entry is withdrawn, only an entry of the same issuer can replace it: one made after the withdrawal. A
+ * revocation under one record number also leaves other numbers in force. Storing a file certifies nothing, so such an
+ * entry counts only for whoever names it or has its proof.
  * @throws as `NotaryClient.find`, NOT_FOUND
  */
 export async function lookUp<Result>(
@@ -108,8 +108,9 @@ async function findReplacement<Result>(
 ): Promise<LookUp<Result>> {
   const author = report?.statement?.issuer;
   const withdrawalIndex = Math.max(0, ...(report?.later ?? []).map(({ index }) => index));
+  const revokedNumber = report?.verdict === "revoked" && report.statement && recordNumberOf(report.statement);
   const isWithdrawnToo = (index: number, subject: string): boolean =>
-    index < withdrawalIndex && [undefined, report?.statement?.subject].includes(recordNumberOf({ subject }));
+    index < withdrawalIndex && (!revokedNumber || [undefined, revokedNumber].includes(recordNumberOf({ subject })));
 
   const others = new Set<string>();
   for (const { index, issuer, subject } of laterEntries) {
