@@ -6,7 +6,7 @@ import { encodeHex } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { parseGeometry } from "@attestry/core/internal/outline";
 import { counterDataFields, type Profile, parsePaper, removedValue } from "@attestry/core/internal/register";
-import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
+import { type PaperFacts, type PaperRow, type PaperSection, sortByRank } from "@attestry/core/register";
 import type { CertificateLanguage } from "./localization.ts";
 
 /**
@@ -67,7 +67,9 @@ export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt:
     issuedAt,
     state,
     holders: sectionOf(holders.map(({ share, name }) => rowOf(share, name))),
-    entries: sectionOf(entries.map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency))),
+    entries: sectionOf(
+      sortByRank(entries).map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency)),
+    ),
     parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area))),
     fields: sectionOf(sortPrintedFields(record, profile).map(({ name, value }) => rowOf(name, value))),
   };

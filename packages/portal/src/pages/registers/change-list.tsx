@@ -68,11 +68,11 @@ function ChangeLine({
   const { language } = useShell();
   const labels = terms.change;
   const displayContext = { terms, people };
-  const renderEntry = (id: string): VNode | string => {
-    const entries = recordBefore?.entries ?? [];
-    const entry = entries.find((candidate) => candidate.id === id);
+  /** Without `rankedAmong`, no priority is shown, because a numbered list gives the new order. */
+  const renderEntry = (id: string, rankedAmong?: RecordState["entries"]): VNode | string => {
+    const entry = recordBefore?.entries.find((candidate) => candidate.id === id);
     if (entry !== undefined)
-      return <EntryLine {...displayContext} entry={entry} priority={priorityOf(entry, entries)} />;
+      return <EntryLine {...displayContext} entry={entry} priority={rankedAmong && priorityOf(entry, rankedAmong)} />;
     if (historyChange === undefined) return labels.formerEntry(id);
     const { role, from, amount, currency } = historyChange;
     return (
@@ -154,7 +154,7 @@ function ChangeLine({
       assertAllShown(rest);
       return (
         <>
-          {labels.ended}: {renderEntry(entry)}
+          {labels.ended}: {renderEntry(entry, recordBefore?.entries)}
           {record !== undefined && ` · ${labels.record(record)}`}
         </>
       );
