@@ -4,7 +4,7 @@ import { isEmptyPlaceholder, isNegativeAnswer } from "../table/cells/no-value.ts
 import type { Table } from "../table/read-table.ts";
 import { headerWordsOf } from "./column-units.ts";
 import type { Mapping } from "./mapping.ts";
-import { positionsOf } from "./row-cells.ts";
+import { joinCellsAt, positionsOf } from "./row-cells.ts";
 import { findForeignColumns, type StandingTerms } from "./standing.ts";
 import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 
@@ -13,10 +13,16 @@ const sealHeaderPattern =
 /** "Confidential" is missing, because it often stands for one withheld value, such as an address. */
 const sealedCellPattern = /^(sealed|under seal|impounded)$/i;
 
-/** A mapping that hides records, by a field or by an entry such as a seal, raises no question. */
+const saysYes = (cell: string): boolean => cell !== "" && !isEmptyPlaceholder(cell) && !isNegativeAnswer(cell);
+
+/** A row that its field hides raises no question. Neither does a mapping with entries, since an entry can be a seal. */
 export function findSealColumns(table: Table, mapping: Mapping, terms?: StandingTerms): UnmappedColumn[] {
-  if (terms?.confidentialField === undefined || mapping.isOwn) return [];
-  if (mapping.fields?.[terms.confidentialField] !== undefined || mapping.entry !== undefined) return [];
+  if (terms?.confidentialField === undefined || mapping.isOwn || mapping.entry !== undefined) return [];
+
+  const secrecy = mapping.fields?.[terms.confidentialField];
+  const secrecyPositions = positionsOf(table, secrecy);
+  const isHidden = (cells: readonly string[]): boolean =>
+    secrecy !== undefined && (secrecyPositions.length === 0 || saysYes(joinCellsAt(cells, secrecyPositions)));
 
   const ignoredPositions = positionsOf(table, mapping.ignore);
   const positions = positionsOf(table, findForeignColumns(table, mapping, terms), mapping.state);
@@ -30,9 +36,8 @@ export function findSealColumns(table: Table, mapping: Mapping, terms?: Standing
         column,
         findRefusal(cells) {
           const cell = cells[position]?.trim() ?? "";
-          const isSet = cell !== "" && !isEmptyPlaceholder(cell) && !isNegativeAnswer(cell);
-          const isSealed = isFlag ? isSet : sealedCellPattern.test(cell);
-          return isSealed ? createRefusal("sealed", column, ["sealed", column, cell]) : undefined;
+          const isSealed = isFlag ? saysYes(cell) : sealedCellPattern.test(cell);
+          return isSealed && !isHidden(cells) ? createRefusal("sealed", column, ["sealed", column, cell]) : undefined;
         },
       };
     });

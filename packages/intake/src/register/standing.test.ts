@@ -66,6 +66,12 @@ test("an order that the table calls sealed is not imported as a public one", asy
   assert.equal(await outcomeOf("Sealed", "Y", { ignore: ["Sealed"] }), "imported");
   assert.equal(await outcomeOf("Sealed", "existence", { fields: { confidential: "Sealed" } }), "imported");
   assert.equal(await outcomeOf("Sealed", "seal", { entry: "Sealed" }), "imported");
+
+  const { records, refused } = await plan("number,confidential,Sealed\n1,existence,Y\n2,,Y\n3,No,Y", {
+    ...orders,
+    mapping: { number: "number", fields: { confidential: "confidential" } },
+  });
+  assert.deepEqual([records.length, ...refused.map(({ question }) => question?.code)], [1, "sealed", "sealed"]);
 });
 
 test("a status that is not understood is a question until the mapping explains it", async () => {

@@ -1,6 +1,7 @@
 /** A registrar imports an old table, as `attestry register import` does. This checks promise 5. */
 import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
+import { createRegisterClient } from "@attestry/core/client";
 import * as intake from "@attestry/intake";
 import fc from "fast-check";
 import { defineEvent, oneIn, type StoryEvent } from "../../../core/test-kit/promises.ts";
@@ -22,6 +23,7 @@ interface Row {
 
 interface TableChoices {
   readonly hasOwnNames: boolean;
+  readonly hasSecrecyColumn: boolean;
   readonly stateColumn: string;
   readonly endColumn: string;
 }
@@ -43,17 +45,19 @@ function writeTable({ template, rules }: World, rows: readonly Row[], choices: T
   const numberColumn = hasOwnNames ? "Record No" : "number";
   const endColumn = rules.expires && (hasOwnNames ? choices.endColumn : rules.expires);
   const sealColumn = rows.some(({ isSealed }) => isSealed) ? "Sealed" : undefined;
+  const secrecyColumn = sealColumn && choices.hasSecrecyColumn ? "confidential" : undefined;
 
   const names = template.columns.map(([name, ownName]) => (hasOwnNames ? ownName : name));
   const values = template.columns.map(([, , value]) => value);
   const lines = [
-    [numberColumn, ...names, stateColumn, endColumn, sealColumn],
+    [numberColumn, ...names, stateColumn, endColumn, sealColumn, secrecyColumn],
     ...rows.map(({ number, state, endDate, isSealed }) => [
       number,
       ...values,
       state,
       endColumn && endDate,
       sealColumn && (isSealed ? "Y" : "N"),
+      secrecyColumn && "N",
     ]),
   ];
   const text = lines.map((cells) => cells.filter((cell) => cell !== undefined).join(",")).join("\n");
@@ -127,6 +131,11 @@ async function checkRow(
   assert.ok(isInForce || !isShownInForce, `${number} was imported as in force from this table:\n${text}`);
   assert.ok(isShownInForce || !isPlain, `${number} is in force, but was not imported from this table:\n${text}`);
 
+  if (isShownInForce && template.register === "court-orders") {
+    const visitor = createRegisterClient({ url: office.connection().url });
+    assert.ok(await unlessRefused(visitor.record(office.register, number)), `${number} is hidden:\n${text}`);
+  }
+
   const owners = template.columns.flatMap(([column, , name]) => (column === "holder" ? { name, party: "" } : []));
   if (isShownInForce) await noteNewRecord(world, number, { owners, parcels: [] });
   return isShownInForce;
@@ -143,6 +152,7 @@ export const importEvent: StoryEvent<World> = defineEvent(
   {
     rows: fc.array(rowChoices, { minLength: 1, maxLength: 3 }),
     hasOwnNames: oneIn(2),
+    hasSecrecyColumn: fc.boolean(),
     stateColumn: fc.constantFrom("Disposition", "Status", "Standing"),
     endColumn: fc.constantFrom("Expiration Date", "Valid Until", "Good Through"),
   },

@@ -22,7 +22,10 @@ const meanings: Meaning[] = [
   { key: "field kind", label: "Kind", choices: toChoices("deed", "mortgage") },
   { key: "field recorded", label: "Received", isDate: true },
   { key: "party", label: "", choices: toChoices("grantor", "grantee") },
-  ...["correction", "file", "field price", "field legal-description", "field name"].map((key) => ({ key, label: "" })),
+  ...["correction", "entry seal", "file", "field price", "field legal-description", "field name"].map((key) => ({
+    key,
+    label: "",
+  })),
 ];
 
 async function openSample(files: ExportFiles) {
@@ -250,4 +253,9 @@ test("KIND is a child's name only if no other column is", async () => {
     const [table] = withSample({ tables: [] }, night, fields).tables;
     assert.deepEqual(table?.assignments[1], { meaning: "field name", value });
   }
+});
+
+test("a column that says which orders are sealed waits until a person names the mark", async () => {
+  const { draft } = await openSample({ "orders.csv": "Order No,Sealed\n1,Y\n2,N" });
+  assert.deepEqual(listUnanswered(draft.tables, meanings), [{ table: 0, meaning: "entry seal" }]);
 });

@@ -110,7 +110,7 @@ export function listColumns({ value, detail = "" }: Assignment): string[] {
   return texts.flatMap((text) => parseTemplate(text).parts.map(({ column }) => column));
 }
 
-export const isMark = (meaning: string): boolean => meaning === "correction" || meaning === "deleted";
+export const isMark = (meaning: string): boolean => ["correction", "deleted", "entry seal"].includes(meaning);
 
 /**
  * Creates an assignment whose column is yet to be chosen. For a mark, the texts that mean yes must be chosen too, since
