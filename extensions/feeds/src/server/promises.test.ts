@@ -115,6 +115,7 @@ const stories: Record<string, [Partial<Setup>, ...((world: World) => Promise<unk
   "a stale table is not green": [{}, failNamesJob, clearFlags],
   "nor in a new archive": [{ layout: "zip", isSent: true }, failNamesJob],
   "taking the exports now finds a swapped file": [{}, swapInPlace, accept],
+  "the status is green once the genuine file is exported again": [{ repeatsFiles: false }, swapInPlace, undoTampering],
   "also in a dated set": [{ scope: "changes", layout: "dated" }, clearFlags, correctNewest, swapInPlace],
   "the status fails while a rejected forgery is exported": [
     {},

@@ -153,6 +153,7 @@ export async function undoTampering(world: World): Outcome {
   const { agency, officer, feed, genuine, suspects } = world;
   if (suspects.size === 0) return undefined;
   for (const number of suspects.keys()) agency.rows.set(number, { ...(genuine.get(number) ?? assert.fail(number)) });
+  exportAgain(world, [...suspects.keys()]);
   suspects.clear();
   await passNight(world);
 
