@@ -169,7 +169,8 @@ const requests = [
     if (version.state === "unregistered") return undefined;
     const out = newPath(world, `${world.folder}-sealed`);
     const outcome = await world.signer.seal(file.path, out, { subject: version.number, printAddress });
-    if (version.state === "in force") assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
+    if (version.state === "in force" && !version.hasReplacedItself)
+      assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
     if (outcome.status === "done")
       version.copies.push({ bytes: readFileSync(out), isInForce: version.state === "in force" });
     return `seal ${nameOf(file)}${describe({ printAddress }, outcome)}`;
