@@ -33,6 +33,8 @@ export type StableId =
 export type PreviewId =
   | "feeds"
   | "guard"
+  | "recordClasses"
+  | "ledgerRegisters"
   | "wallets"
   | "attestation"
   | "hardwareModules"
@@ -73,6 +75,20 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
     reason: "A deletion or forgery raises an alarm only if it breaks a rule that you have set.",
     help: ["guard"],
     guides: ["set-up/guard.md"],
+  },
+  recordClasses: {
+    status: "preview",
+    name: "Retention by record class",
+    reason: "A file cannot be moved back after it is given a record class with too long a period.",
+    help: ["vault set-class", "vault reclassify"],
+    guides: ["files/stored-files.md#dispose-of-exhibits", "reference/stored-files-reference.md#retention"],
+  },
+  ledgerRegisters: {
+    status: "preview",
+    name: "Registers on a ledger",
+    reason: "After a move to another contract, a changed record gets no extract until its next change.",
+    help: ["up --ledger-registers"],
+    guides: ["trust/ledgers.md#put-a-register-on-a-ledger"],
   },
   wallets: {
     status: "preview",

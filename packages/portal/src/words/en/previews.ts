@@ -6,6 +6,7 @@ export const words = {
   reasons: {
     feeds: features.feeds.reason,
     guard: features.guard.reason,
+    recordClasses: features.recordClasses.reason,
     wallets: features.wallets.reason,
     besu: features.besu.reason,
     fabric: features.fabric.reason,

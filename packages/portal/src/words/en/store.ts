@@ -3,6 +3,7 @@ export const store = {
   heading: "Store files",
   caseHeading: "Store files in this case",
   recordClass: "Keep new files as",
+  recordClassHint: "You cannot move a file to a class with a shorter retention period later.",
   drop: "Drop files or a folder here, or",
   choose: "choose files to store",
   hint: "Keep each original until it has a green check mark.",

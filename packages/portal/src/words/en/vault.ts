@@ -404,7 +404,7 @@ export const words = {
     },
     reclassify: {
       title: "Change the record class",
-      text: "The class sets the minimum retention period. The period never becomes shorter.",
+      text: "The class sets the minimum retention period. The period never becomes shorter, so you cannot undo a move to a longer period.",
       class: "Record class",
       submit: "Change the class",
     },

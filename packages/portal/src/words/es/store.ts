@@ -5,6 +5,7 @@ export const store: typeof en = {
   heading: "Guardar archivos",
   caseHeading: "Guardar archivos en este caso",
   recordClass: "Conservar los archivos nuevos como",
+  recordClassHint: "Después no podrá pasar un archivo a una clase con un plazo de conservación más corto.",
   drop: "Suelte aquí archivos o una carpeta, o",
   choose: "elija los archivos que va a guardar",
   hint: "Conserve cada original hasta que tenga una marca verde.",

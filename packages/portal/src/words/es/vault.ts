@@ -410,7 +410,7 @@ export const words: typeof en = {
     },
     reclassify: {
       title: "Cambiar la clase documental",
-      text: "La clase dice cuánto se conserva el documento como mínimo. El plazo nunca se acorta.",
+      text: "La clase dice cuánto se conserva el documento como mínimo. El plazo nunca se acorta, así que no podrá deshacer un cambio a un plazo más largo.",
       class: "Clase documental",
       submit: "Cambiar la clase",
     },

@@ -67,6 +67,7 @@ export function StoreArea({ context, caseNumber, onSettled }: StoreAreaProps): V
         <ChoiceField
           id="store-class"
           label={words.recordClass}
+          hint={words.recordClassHint}
           options={classes.map(({ name }) => [name, name] as const)}
           value={recordClass}
           onChange={(name) => {
