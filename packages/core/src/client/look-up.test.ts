@@ -15,7 +15,7 @@ type Scripted = readonly [
 const noNumber = "ni:///sha-256;AAAA";
 
 /** The look-up's result for a log of these entries, all with the same hash, and which entries it verified. */
-async function found(log: readonly Scripted[], verdict = "revoked") {
+async function found(log: readonly Scripted[], kind = "revokes") {
   const judged: number[] = [];
   const notary = {
     async find({ limit = 100, cursor = String(log.length) }) {
@@ -31,7 +31,7 @@ async function found(log: readonly Scripted[], verdict = "revoked") {
     const index = Number(new TextDecoder().decode(proof));
     judged.push(index);
     const [issuer, standing, by, subject = noNumber] = log[index] as Scripted;
-    const report = { verdict, statement: { issuer, subject }, later: by === undefined ? [] : [{ index: by }] };
+    const report = { statement: { issuer, subject }, later: by === undefined ? [] : [{ index: by, kind }] };
     return { answer: index, standing, report: report as unknown as Judgement<number>["report"] };
   });
   return { ...result, judged };
@@ -110,7 +110,7 @@ test("a revocation leaves the author's entry under another record number in forc
 
 test("content that was replaced, or revoked without a record number, stays ended under an older number", async () => {
   const numbered = ["clerk", "stands", undefined, "B"] as const;
-  assert.equal((await found([["clerk", "withdrawn", 9, "A"], numbered], "superseded")).answer, 0);
+  assert.equal((await found([["clerk", "withdrawn", 9, "A"], numbered], "supersedes")).answer, 0);
   assert.equal((await found([["clerk", "withdrawn", 9], numbered])).answer, 0);
 });
 

@@ -108,7 +108,8 @@ async function findReplacement<Result>(
 ): Promise<LookUp<Result>> {
   const author = report?.statement?.issuer;
   const withdrawalIndex = Math.max(0, ...(report?.later ?? []).map(({ index }) => index));
-  const revokedNumber = report?.verdict === "revoked" && report.statement && recordNumberOf(report.statement);
+  const isRevoked = report?.later.every(({ kind }) => kind === "revokes");
+  const revokedNumber = isRevoked && report?.statement && recordNumberOf(report.statement);
   const isWithdrawnToo = (index: number, subject: string): boolean =>
     index < withdrawalIndex && (!revokedNumber || [undefined, revokedNumber].includes(recordNumberOf({ subject })));
 
