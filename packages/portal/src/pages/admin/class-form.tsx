@@ -4,7 +4,6 @@ import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { useDraft, useDraftState } from "../../use-draft.ts";
 import type { AdminContext, AdminWords } from "./admin-context.ts";
 
@@ -46,7 +45,6 @@ export function ClassForm({ context, classes, onDone }: ClassFormProps): VNode {
       action={saveClass}
       onDone={onDone}
     >
-      <PreviewLabel feature="recordClasses" />
       <ChoiceField
         id="class-which"
         label={words.classToChange}

@@ -7,6 +7,7 @@ import { useState } from "preact/hooks";
 import { Checkbox } from "../../parts/checkbox.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { KeyText, LabeledRows } from "../../parts/labeled-rows.tsx";
+import { PreviewLabel } from "../../parts/preview-label.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { Table } from "../../parts/table.tsx";
 import { useNumberFormat, useShell } from "../../shell.ts";
@@ -36,6 +37,7 @@ function Classes({ context, onChange }: SubsectionProps): VNode {
     <>
       <h3>{words.classes}</h3>
       <p>{words.classesIntro}</p>
+      <PreviewLabel feature="recordClasses" />
       {problem && <FailureAlert words={context.words} error={problem} />}
       {classes && (
         <Table class="classes" columns={[words.name, words.retentionColumn]}>
