@@ -9,9 +9,11 @@ import { findForeignColumns, type StandingTerms } from "./standing.ts";
 import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 
 const sealHeaderPattern =
-  /^(is |date |case |order |record )?(seal(ed)?|impounded|confidential|restricted)( on| date| dt| flag| ind| y n| case)?$/;
+  /^(is |date |case |order |record )?(seal(ed)?|impounded|confidential|restricted)( on| date| dt| flag| ind| y ?n| case)?$/;
 /** "Confidential" is missing, because it often stands for one withheld value, such as an address. */
 const sealedCellPattern = /^(sealed|under seal|impounded)$/i;
+
+export const isSealHeader = (column: string): boolean => sealHeaderPattern.test(headerWordsOf(column));
 
 const saysYes = (cell: string): boolean => cell !== "" && !isEmptyPlaceholder(cell) && !isNegativeAnswer(cell);
 
@@ -31,7 +33,7 @@ export function findSealColumns(table: Table, mapping: Mapping, terms?: Standing
     .filter((position) => !ignoredPositions.includes(position))
     .map((position) => {
       const column = table.columns[position] ?? "";
-      const isFlag = sealHeaderPattern.test(headerWordsOf(column));
+      const isFlag = isSealHeader(column);
       return {
         column,
         findRefusal(cells) {

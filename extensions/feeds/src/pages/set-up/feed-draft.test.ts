@@ -256,6 +256,8 @@ test("KIND is a child's name only if no other column is", async () => {
 });
 
 test("a column that says which orders are sealed waits until a person names the mark", async () => {
-  const { draft } = await openSample({ "orders.csv": "Order No,Sealed\n1,Y\n2,N" });
-  assert.deepEqual(listUnanswered(draft.tables, meanings), [{ table: 0, meaning: "entry seal" }]);
+  for (const column of ["Sealed", "Case Sealed", "SEALED_YN"]) {
+    const { draft } = await openSample({ "orders.csv": `Order No,${column}\n1,Y\n2,N` });
+    assert.deepEqual(listUnanswered(draft.tables, meanings), [{ table: 0, meaning: "entry seal" }], column);
+  }
 });

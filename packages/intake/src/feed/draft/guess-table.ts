@@ -1,6 +1,7 @@
 /** Guesses what a table's columns mean, from their names and from a sample. A person checks the guess. */
 import { birthFieldOf, personWordsByField } from "../../register/birth-headers.ts";
 import { findSplitNameColumns } from "../../register/holder-headers.ts";
+import { isSealHeader } from "../../register/sealed-rows.ts";
 import { stripTimeOfDay } from "../../table/cells/parse-day.ts";
 import type { FeedValue } from "../feed-value.ts";
 import { knownCodes, knownColumnGroups, knownColumnNames, toPlainName } from "./known-columns.ts";
@@ -161,7 +162,10 @@ export function guessAssignments(sample: TableSample, context: GuessContext): As
       const group = names.flatMap((name) => findNamed(columns, [name]) ?? []);
       if (group.length === names.length) return group.map(({ name }) => templateFor(meaning, name)).join(between);
     }
-    const named = findNamed([...free], [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
+    const named =
+      key === "entry seal"
+        ? [...free].find(({ name }) => isSealHeader(name))
+        : findNamed([...free], [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
     const column =
       hasHeader || isCautious ? named : findByContent(meaning, (each) => contentTests[key]?.(each) === true);
     if (column !== undefined) free.delete(column);

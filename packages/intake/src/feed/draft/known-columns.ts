@@ -23,7 +23,6 @@ export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
   holder: ["owner", "owner name"],
   parcel: ["parcel id", "parcel number", "apn"],
   refers: ["reference by crfn"],
-  "entry seal": ["sealed", "is sealed", "sealed flag", "date sealed", "sealed date", "seal date", "impounded"],
   "entry grantor": ["direct name"],
   "entry grantee": ["indirect name"],
   "entry parcel": ["parcel id", "parcel number", "apn", "folio"],
