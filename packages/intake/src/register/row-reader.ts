@@ -30,7 +30,7 @@ import { createMergedCellCheck } from "./merged-cells.ts";
 import { findMisplacedRows, type MisplacedRow } from "./misplaced-rows.ts";
 import { createParcelReader } from "./parcel-reader.ts";
 import type { DecimalMark } from "./parse-number.ts";
-import { findSealColumns } from "./sealed-rows.ts";
+import { findSealColumns, spellOutNo } from "./sealed-rows.ts";
 import { createStateReader, findStandingRefusal, type StandingTerms } from "./standing.ts";
 import { findUnmappedColumns } from "./unmapped-columns.ts";
 
@@ -137,7 +137,7 @@ export function createRowReader(
         checkEnded?.(tableRow) ??
         unmappedColumns.map(({ findRefusal }) => findRefusal(cells)).find((candidate) => candidate !== undefined);
       if (refusal !== undefined) throw new UnreadableRowError(...refusal);
-      const values = readFields(cells);
+      const values = readFields(cells).map((field) => (mapping.isOwn ? field : spellOutNo(field, standing)));
       const totalsField = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
       if (totalsField !== undefined && !mapping.isOwn) throw new UnreadableRowError(["totals", totalsField[1]]);
       const { careOf, ...holderInfo } = readHolders(cells);

@@ -17,6 +17,11 @@ export const isSealHeader = (column: string): boolean => sealHeaderPattern.test(
 
 const saysYes = (cell: string): boolean => cell !== "" && !isEmptyPlaceholder(cell) && !isNegativeAnswer(cell);
 
+/** The register hides a record unless this field is exactly "no", and tables often have "N" or "0" instead. */
+export function spellOutNo([name, value]: readonly [string, string], terms?: StandingTerms): [string, string] {
+  return [name, name === terms?.confidentialField && /^(n|0|false)$/i.test(value) ? "no" : value];
+}
+
 /** A row that its field hides raises no question. Neither does a mapping with entries, since an entry can be a seal. */
 export function findSealColumns(table: Table, mapping: Mapping, terms?: StandingTerms): UnmappedColumn[] {
   if (terms?.confidentialField === undefined || mapping.isOwn || mapping.entry !== undefined) return [];

@@ -74,6 +74,12 @@ test("an order that the table calls sealed is not imported as a public one", asy
   assert.deepEqual([records.length, ...refused.map(({ question }) => question?.code)], [1, "sealed", "sealed"]);
 });
 
+test("an order that the table calls not confidential is imported as a public one", async () => {
+  const mapping = { number: "No", fields: { confidential: "Secret", note: "Note" } };
+  const { records } = await plan("No,Secret,Note\n1,N,N", { ...orders, mapping });
+  assert.deepEqual(records[0]?.fields, { confidential: "no", note: "N" });
+});
+
 test("a status that is not understood is a question until the mapping explains it", async () => {
   for (const cell of ["Dismissed", "DISM", "Revoked", "N/A", ""]) {
     const text = `No,Judge,S\n1,Jo,${cell}`;

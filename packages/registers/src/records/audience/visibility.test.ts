@@ -81,7 +81,6 @@ const records: [keyof typeof registers, string, Case, string][] = [
   ["births, with a judge", "a sealed birth", { entry: "seal" }, "- - entries - -"],
   ["orders", "an order", {}, "state entries entries all all"],
   ["orders", "an order that is not confidential", confidential(" No"), "state entries entries all all"],
-  ["orders", "an order with the initial of no", confidential("N"), "state entries entries all all"],
   ["orders", "an order with confidential content", confidential("content"), "record entries entries all all"],
   ["orders", "a confidential order", confidential("existence"), "- entries entries all all"],
   ["orders", "an order with a misspelled level", confidential("contnet"), "- entries entries all all"],

@@ -116,14 +116,14 @@ export function decideVisibility(
 /** A stored file or an export may show any of its record's names and values. */
 export const grantsAllValues = (grants: Grants): boolean => isGranted(grants, "field") && isGranted(grants, "names");
 
-/** A value that is misspelled or erased counts as the strictest. "N" is a valid way to write the choice "no". */
+/** A value that is misspelled or erased counts as the strictest. */
 export function secrecyOf(rules: Rules, record: RecordState, confidential: string | undefined): Secrecy {
   if (isExpunged(rules, record)) return "expunged";
   if (isSealed(rules, record)) return "sealed";
   if (!record.fields.some(({ name }) => name === rules.visibility.confidentialBy)) return "none";
 
   const value = confidential?.trim().toLowerCase();
-  if (value === "no" || value === "n") return "none";
+  if (value === "no") return "none";
   return value === "content" ? value : "existence";
 }
 
