@@ -4,7 +4,8 @@ import { isEmptyPlaceholder, isNegativeAnswer } from "../table/cells/no-value.ts
 import type { Table } from "../table/read-table.ts";
 import { headerWordsOf } from "./column-units.ts";
 import type { Mapping } from "./mapping.ts";
-import { joinCellsAt, positionsOf } from "./row-cells.ts";
+import { createCellReader } from "./mapping.ts";
+import { positionsOf } from "./row-cells.ts";
 import { findForeignColumns, type StandingTerms } from "./standing.ts";
 import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 
@@ -26,10 +27,8 @@ export function spellOutNo([name, value]: readonly [string, string], terms?: Sta
 export function findSealColumns(table: Table, mapping: Mapping, terms?: StandingTerms): UnmappedColumn[] {
   if (terms?.confidentialField === undefined || mapping.isOwn || mapping.entry !== undefined) return [];
 
-  const secrecy = mapping.fields?.[terms.confidentialField];
-  const secrecyPositions = positionsOf(table, secrecy);
-  const isHidden = (cells: readonly string[]): boolean =>
-    secrecy !== undefined && (secrecyPositions.length === 0 || saysYes(joinCellsAt(cells, secrecyPositions)));
+  const readSecrecy = createCellReader(table, mapping.fields?.[terms.confidentialField]);
+  const isHidden = (cells: readonly string[]): boolean => saysYes(readSecrecy?.(cells) ?? "");
 
   const ignoredPositions = positionsOf(table, mapping.ignore);
   const positions = positionsOf(table, findForeignColumns(table, mapping, terms), mapping.state);

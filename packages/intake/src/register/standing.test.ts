@@ -65,6 +65,8 @@ test("an order that the table calls sealed is not imported as a public one", asy
   assert.equal(await outcomeOf("Date Unsealed", "2026-03-14"), "imported");
   assert.equal(await outcomeOf("Sealed", "Y", { ignore: ["Sealed"] }), "imported");
   assert.equal(await outcomeOf("Sealed", "existence", { fields: { confidential: "Sealed" } }), "imported");
+  const withSecrecy = (text: string) => outcomeOf("Sealed", "Y", { fields: { confidential: { text } } });
+  assert.deepEqual([await withSecrecy("existence"), await withSecrecy("no")], ["imported", "sealed"]);
   assert.equal(await outcomeOf("Sealed", "seal", { entry: "Sealed" }), "imported");
 
   const { records, refused } = await plan("number,confidential,Sealed\n1,existence,Y\n2,,Y\n3,No,Y", {
