@@ -25,6 +25,8 @@ const minFramesForPace = 9;
 const maxDrift = 0.002;
 /** Each track shows a step of the camera's clock within this time, at its next sender report (RFC 3550 §6.2). */
 const maxStepDelayMs = 10_000;
+/** A track can be behind another track by this many steps of the clock, and still take the same offsets. */
+const maxStepsBehind = 8;
 
 interface TrackState {
   /** What is added to the track's stamps. */
@@ -37,10 +39,10 @@ interface TrackState {
   readonly delay: Delay | undefined;
 }
 
-/** The first frame after a pause, and how many frames have come since. */
+/** The first frame after a pause or after a jump that follows the pause, and how many frames have come since. */
 interface Delay {
   readonly arrivedMs: number;
-  readonly timeMs: number;
+  readonly stampMs: number;
   readonly frameCount: number;
 }
 
@@ -49,15 +51,23 @@ type Run = readonly [Frame, ...Frame[]];
 /** @param openedAtMs when the connection was opened; undefined for a file, which arrives faster than it plays */
 export function createCameraClock(openedAtMs: number | undefined): FrameClock {
   const states = new Map<HeaderTrack, TrackState>();
-  /** Each track shows a step of the clock at another moment. They stay in sync by taking the same offset. */
-  let newest: { readonly offsetMs: number; readonly arrivedMs: number } | undefined;
+  /** Oldest first. Tracks show a step of the clock at different moments, and stay in sync by taking the same offsets. */
+  const offsets: number[] = [];
+  let lastStepAtMs = 0;
   let firstArrivalMs: number | undefined;
   let latestMs = firstTimeMs;
 
+  function addOffset(offsetMs: number, stepAtMs: number): number {
+    offsets.push(offsetMs);
+    if (offsets.length > maxStepsBehind) offsets.shift();
+    lastStepAtMs = stepAtMs;
+    return offsetMs;
+  }
+
   function beginTrack({ timeMs: stampMs, arrivedMs }: Frame): number {
-    newest ??= { offsetMs: firstTimeMs - stampMs, arrivedMs };
-    const isRelated = Math.abs(stampMs + newest.offsetMs - latestMs) <= maxTrackSkewMs;
-    return isRelated ? newest.offsetMs : latestMs - stampMs;
+    const newestMs = offsets.at(-1) ?? addOffset(firstTimeMs - stampMs, arrivedMs);
+    const isRelated = Math.abs(stampMs + newestMs - latestMs) <= maxTrackSkewMs;
+    return isRelated ? newestMs : latestMs - stampMs;
   }
 
   /** The latest time that the stamp can mean, given when the frames arrived. A backlog arrives late, but catches up. */
@@ -78,31 +88,25 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
 
     // Unless frames catch up after a pause, they are live, even if the camera's clock stood still meanwhile.
     const followsOutage = delay !== undefined && liveMs - dueMs >= minGapMs;
-    const earliestMs = followsOutage && keepsRealTime(delay, run, offsetMs) ? liveMs - minGapMs : dueMs - toleranceMs;
-    const [fittingMs] = [offsetMs, newest?.offsetMs ?? offsetMs]
+    const earliestMs = followsOutage && keepsRealTime(delay, run) ? liveMs - minGapMs : dueMs - toleranceMs;
+    const [fittingMs] = [offsetMs, ...offsets.slice(offsets.lastIndexOf(offsetMs))]
       .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
       .sort((a, b) => Math.abs(stampMs + a - liveMs) - Math.abs(stampMs + b - liveMs) || 0);
-    if (fittingMs !== undefined) return fittingMs;
-
-    newest = { offsetMs: (followsOutage ? liveMs : dueMs) - stampMs, arrivedMs: run[0].arrivedMs };
-    return newest.offsetMs;
+    return fittingMs ?? addOffset((followsOutage ? liveMs : dueMs) - stampMs, run[0].arrivedMs);
   }
 
   /** If only one track has jumped, and not far, the camera has put its tracks in sync. The earlier track then waits. */
   function restoreSync(offsetMs: number, arrivedMs: number): number {
-    if (newest === undefined || arrivedMs - newest.arrivedMs < maxStepDelayMs) return offsetMs;
+    if (arrivedMs - lastStepAtMs < maxStepDelayMs) return offsetMs;
     const ahead = states
       .values()
-      .find(
-        (other) =>
-          other.offsetMs > offsetMs && other.offsetMs - offsetMs < minGapMs && arrivedMs - other.arrivedMs < minGapMs,
-      );
-    if (ahead !== undefined) newest = { ...newest, offsetMs: ahead.offsetMs };
-    return ahead?.offsetMs ?? offsetMs;
+      .filter((other) => other.delay === undefined && arrivedMs - other.arrivedMs < minGapMs)
+      .find((other) => other.offsetMs > offsetMs && other.offsetMs - offsetMs < minGapMs);
+    return ahead === undefined ? offsetMs : addOffset(ahead.offsetMs, lastStepAtMs);
   }
 
   function offsetOf(frame: Frame, laterFrames: () => readonly Frame[], state: TrackState): number {
-    const isPlain = runsOn(frame, state) && state.delay === undefined && state.offsetMs === newest?.offsetMs;
+    const isPlain = runsOn(frame, state) && state.delay === undefined && state.offsetMs === offsets.at(-1);
     const offsetMs = isPlain ? state.offsetMs : chooseOffset(state, untilNextJump(frame, laterFrames(), state.pace));
     return restoreSync(offsetMs, frame.arrivedMs);
   }
@@ -112,7 +116,7 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     const state = states.get(track);
     firstArrivalMs ??= arrivedMs;
     const pauseMs = arrivedMs - (state?.arrivedMs ?? arrivedMs);
-    const delay = state === undefined || openedAtMs === undefined ? undefined : continueDelay(state, arrivedMs);
+    const delay = state === undefined || openedAtMs === undefined ? undefined : continueDelay(state, frame);
 
     const offsetMs = state === undefined ? beginTrack(frame) : offsetOf(frame, laterFrames, { ...state, delay });
     const timeMs = frame.timeMs + offsetMs;
@@ -137,21 +141,31 @@ function earliestStampOf(run: Run, state: TrackState): number {
   return runsOn(run[0], state) ? Math.max(stampMs, state.pace.dueMs - state.offsetMs) : stampMs;
 }
 
-/** Each pause starts a new delay. Measured across two pauses, a backlog would seem to arrive in real time. */
-function continueDelay({ delay, pace, arrivedMs: previousMs }: TrackState, arrivedMs: number): Delay | undefined {
-  if (arrivedMs - previousMs - pace.usualMs >= minGapMs) return { arrivedMs, timeMs: pace.dueMs, frameCount: 0 };
+/**
+ * Each pause or jump restarts the delay. Measured across two pauses, a backlog would seem to arrive in real time.
+ * Measured across a jump ahead, live frames would seem to be a backlog.
+ */
+function continueDelay(state: TrackState, frame: Frame): Delay | undefined {
+  const { arrivedMs, timeMs } = frame;
+  const { delay, pace, offsetMs } = state;
+  const hasPaused = arrivedMs - state.arrivedMs - pace.usualMs >= minGapMs;
+  if ((hasPaused || delay) && isJump(frame, pace)) return { arrivedMs, stampMs: timeMs, frameCount: 0 };
+  if (hasPaused) return { arrivedMs, stampMs: pace.dueMs - offsetMs, frameCount: 0 };
   return delay && { ...delay, frameCount: delay.frameCount + 1 };
 }
 
 /** Whether the frames since a pause have arrived about as fast as they play, and are enough to tell. */
-function keepsRealTime(delay: Delay, run: Run, offsetMs: number): boolean {
+function keepsRealTime(delay: Delay, run: Run): boolean {
   const { timeMs, arrivedMs } = run.at(-1) as Frame;
-  const playedMs = timeMs + offsetMs - delay.timeMs;
+  const playedMs = timeMs - delay.stampMs;
   return delay.frameCount + run.length >= minFramesForPace && playedMs <= 1.5 * (arrivedMs - delay.arrivedMs);
 }
 
-function untilNextJump(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): Run {
-  const reachMs = Math.max(toleranceMs, (reorderFrames + 1.5) * usualMs);
-  const end = laterFrames.findIndex(({ stepMs }) => stepMs > reachMs);
+function isJump({ stepMs }: Frame, { usualMs }: TrackPace): boolean {
+  return stepMs > Math.max(toleranceMs, (reorderFrames + 1.5) * usualMs);
+}
+
+function untilNextJump(frame: Frame, laterFrames: readonly Frame[], pace: TrackPace): Run {
+  const end = laterFrames.findIndex((later) => isJump(later, pace));
   return [frame, ...(end < 0 ? laterFrames : laterFrames.slice(0, end))];
 }

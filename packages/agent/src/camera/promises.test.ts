@@ -71,6 +71,13 @@ const events = [
   ),
 ];
 
+/** A short step of the clock next to an outage or a stall cannot be told from a slow network. The manual states this limit. */
+function hasStepNearOutage({ incidents }: Script): boolean {
+  const steps = incidents.filter(({ kind }) => kind === "the clock is set");
+  const others = incidents.filter(({ kind }) => kind !== "the clock is set");
+  return steps.some(({ atMs }) => others.some((other) => atMs > other.atMs - 2000 && atMs < endOf(other) + 2000));
+}
+
 async function checkPromises(t: TestContext, script: Script): Promise<void> {
   const [file, ...others] = await recordCamera(t, script);
   assert.ok(file !== undefined && others.length === 0, "one connection makes one file");
@@ -80,7 +87,9 @@ async function checkPromises(t: TestContext, script: Script): Promise<void> {
 
   // A step of less than a second cannot be told from a camera's ordinary corrections.
   const smallSteps = script.incidents.filter(({ kind, ms }) => kind === "the clock is set" && Math.abs(ms) < 1000);
-  const toleranceMs = smallSteps.reduce((sum, { ms }) => sum + Math.abs(ms), 100 + 200 * script.incidents.length);
+  const unclearMs = hasStepNearOutage(script) ? 3000 : 0;
+  const toleranceMs =
+    smallSteps.reduce((sum, { ms }) => sum + Math.abs(ms), 100 + 200 * script.incidents.length) + unclearMs;
   // ffmpeg loses the time stamp of a connection's first picture, so times count from the second.
   const startMs = (shown[1] as number) - (filmed[1] as number);
   const errors = shown.map((timeMs, index) => (index === 0 ? 0 : timeMs - startMs - (filmed[index] as number)));
@@ -95,7 +104,7 @@ async function checkPromises(t: TestContext, script: Script): Promise<void> {
   ).length;
   const examples = wrong.slice(0, 4).map((index) => `filmed at ${filmed[index]} ms, shown at ${shown[index]} ms`);
   assert.ok(
-    wrong.length <= 3 * unstamped.length + 5 * closeCount,
+    wrong.length <= 3 * unstamped.length + (unclearMs > 0 ? 10 : 5) * closeCount,
     `${wrong.length} pictures are at a wrong time: ${examples.join("; ")}`,
   );
 
@@ -104,7 +113,7 @@ async function checkPromises(t: TestContext, script: Script): Promise<void> {
 
   if (script.hasSound) {
     const skewMs = readBeepTime(file.path) - (shown[filmed.indexOf(beepMsOf(script))] as number);
-    assert.ok(Math.abs(skewMs) < 80, `the sound is ${skewMs} ms out of sync`);
+    assert.ok(Math.abs(skewMs) < 80 + unclearMs, `the sound is ${skewMs} ms out of sync`);
   }
 
   const stated = file.gaps.map((gap) => gap.match(/\d+/g)?.map(Number) as [number, number]);
@@ -141,6 +150,42 @@ test("a step of the clock that one track shows long before the other keeps sound
     hasSound: true,
     durationMs: 20_000,
     incidents: [{ kind: "the clock is set", atMs: 10_400, ms: -900, shownIn: "sender reports" }],
+  }),
+);
+
+test("the sound follows the picture through two quick steps of the clock", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 20_000,
+    incidents: [
+      { kind: "the clock is set", atMs: 10_100, ms: -900, shownIn: "time stamps" },
+      { kind: "the clock is set", atMs: 10_300, ms: 3500, shownIn: "time stamps" },
+    ],
+  }),
+);
+
+test("the sound stays in sync if the picture stops soon after a step of the clock", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264",
+    hasSound: true,
+    durationMs: 36_000,
+    incidents: [
+      { kind: "the clock is set", atMs: 12_100, ms: 1000, shownIn: "sender reports" },
+      { kind: "the picture stops", atMs: 14_100, ms: 12_000 },
+    ],
+  }),
+);
+
+test("a gap includes the time that the camera hangs after an outage", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264",
+    hasSound: true,
+    durationMs: 42_000,
+    incidents: [
+      { kind: "the network loses everything", atMs: 8400, ms: 12_000 },
+      { kind: "the camera hangs", atMs: 20_400, ms: 11_200 },
+    ],
   }),
 );
 
