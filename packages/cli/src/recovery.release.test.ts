@@ -119,7 +119,7 @@ describe("a log restored from an older copy", () => {
     assert.equal(refused.code, 1);
     assert.match(
       refused.stderr,
-      /had 2 entries and now has 1\..*go on with a successor log \(docs\/operate\/restore\.md#a-successor\)/,
+      /had 2 entries and now has 1\..*go on with a successor log \(docs\/reference\/recovery\.md#a-successor\)/,
     );
 
     const old = await startNotary(t, home, ["--no-ledger", "--serve-only"]);
