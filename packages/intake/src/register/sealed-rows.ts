@@ -9,12 +9,21 @@ import { positionsOf } from "./row-cells.ts";
 import { findForeignColumns, type StandingTerms } from "./standing.ts";
 import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 
-const sealHeaderPattern =
-  /^(is |date |case |order |record )?(seal(ed)?|impounded|confidential|restricted)( on| date| dt| flag| ind| y ?n| case)?$/;
+/** For headers without their spaces. The surest pattern comes first. */
+const sealHeaderPatterns = [
+  /^(is|case|order|record)?seal(ed)?(flag|ind|yn|case|fromthepublic)?$/,
+  /^(is|date|case|order|record)?(seal(ed)?|impounded)(on|date|dt|flag|ind|yn|case)?$/,
+  /^(is|date|case|order|record)?(confidential|restricted)(on|date|dt|flag|ind|yn|case)?$|^hiddenfromthepublic$/,
+];
 /** "Confidential" is missing, because it often stands for one withheld value, such as an address. */
 const sealedCellPattern = /^(sealed|under seal|impounded)$/i;
 
-export const isSealHeader = (column: string): boolean => sealHeaderPattern.test(headerWordsOf(column));
+/** The header that most likely marks sealed records. For example, "Sealed" is chosen before "Restricted". */
+export function findSealHeader(headers: readonly string[]): string | undefined {
+  return sealHeaderPatterns
+    .flatMap((pattern) => headers.filter((header) => pattern.test(headerWordsOf(header).replaceAll(" ", ""))))
+    .at(0);
+}
 
 const saysYes = (cell: string): boolean => cell !== "" && !isEmptyPlaceholder(cell) && !isNegativeAnswer(cell);
 
@@ -37,7 +46,7 @@ export function findSealColumns(table: Table, mapping: Mapping, terms?: Standing
     .filter((position) => !ignoredPositions.includes(position))
     .map((position) => {
       const column = table.columns[position] ?? "";
-      const isFlag = isSealHeader(column);
+      const isFlag = findSealHeader([column]) !== undefined;
       return {
         column,
         findRefusal(cells) {

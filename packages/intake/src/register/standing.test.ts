@@ -55,7 +55,8 @@ test("an order that the table calls sealed is not imported as a public one", asy
     return [...records.map(() => "imported"), ...refused.map(({ question }) => question?.code)].join();
   };
 
-  assert.equal(await outcomeOf("Sealed", "Y"), "sealed");
+  for (const header of ["Sealed", "ISSEALED", "Hidden from the public"])
+    assert.equal(await outcomeOf(header, "Y"), "sealed", header);
   assert.equal(await outcomeOf("SEAL_DATE", "2026-03-14"), "sealed");
   assert.equal(await outcomeOf("Access", "Under seal"), "sealed");
   assert.equal(await outcomeOf("S", "Sealed", { state: "S", states: { Sealed: "in force" } }), "sealed");

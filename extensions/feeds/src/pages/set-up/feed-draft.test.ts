@@ -256,8 +256,16 @@ test("KIND is a child's name only if no other column is", async () => {
 });
 
 test("a column that says which orders are sealed waits until a person names the mark", async () => {
-  for (const column of ["Sealed", "Case Sealed", "SEALED_YN"]) {
+  for (const column of ["Sealed", "Case Sealed", "SEALED_YN", "ISSEALED", "DATESEALED", "Sealed from the public"]) {
     const { draft } = await openSample({ "orders.csv": `Order No,${column}\n1,Y\n2,N` });
     assert.deepEqual(listUnanswered(draft.tables, meanings), [{ table: 0, meaning: "entry seal" }], column);
+  }
+});
+
+test("a column named Sealed is proposed before a column that only might mark sealed orders", async () => {
+  for (const other of ["Restricted", "Confidential Flag", "Seal Date"]) {
+    const { draft } = await openSample({ "orders.csv": `Order No,${other},Sealed\n1,N,Y\n2,N,N` });
+    const seal = draft.tables[0]?.assignments.find(({ meaning }) => meaning === "entry seal");
+    assert.deepEqual(seal?.value, { from: "{Sealed}", codes: {}, otherwise: "" }, other);
   }
 });

@@ -1,7 +1,7 @@
 /** Guesses what a table's columns mean, from their names and from a sample. A person checks the guess. */
 import { birthFieldOf, personWordsByField } from "../../register/birth-headers.ts";
 import { findSplitNameColumns } from "../../register/holder-headers.ts";
-import { isSealHeader } from "../../register/sealed-rows.ts";
+import { findSealHeader } from "../../register/sealed-rows.ts";
 import { stripTimeOfDay } from "../../table/cells/parse-day.ts";
 import type { FeedValue } from "../feed-value.ts";
 import { knownCodes, knownColumnGroups, knownColumnNames, toPlainName } from "./known-columns.ts";
@@ -130,6 +130,14 @@ function guessFilePattern(columns: readonly Column[], files: readonly string[]):
   return [...counts].sort(([, a], [, b]) => b - a)[0]?.[0];
 }
 
+function findByName({ key, label }: Meaning, columns: readonly Column[]): Column | undefined {
+  if (key !== "entry seal")
+    return findNamed(columns, [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
+
+  const header = findSealHeader(columns.map(({ name }) => name));
+  return columns.find(({ name }) => name === header);
+}
+
 function findBirthTemplate(meaning: Meaning, columns: readonly Column[]): string | undefined {
   const field = meaning.key.replace(/^field /, "");
   const names = columns.map(({ name }) => name);
@@ -157,15 +165,12 @@ export function guessAssignments(sample: TableSample, context: GuessContext): As
     return (meaning.choices && fitting.find(hasKnownCode)) ?? fitting[0];
   }
   function findTemplate(meaning: Meaning): string | undefined {
-    const { key, label } = meaning;
+    const { key } = meaning;
     for (const [between, ...names] of knownColumnGroups[key] ?? []) {
       const group = names.flatMap((name) => findNamed(columns, [name]) ?? []);
       if (group.length === names.length) return group.map(({ name }) => templateFor(meaning, name)).join(between);
     }
-    const named =
-      key === "entry seal"
-        ? [...free].find(({ name }) => isSealHeader(name))
-        : findNamed([...free], [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
+    const named = findByName(meaning, [...free]);
     const column =
       hasHeader || isCautious ? named : findByContent(meaning, (each) => contentTests[key]?.(each) === true);
     if (column !== undefined) free.delete(column);
