@@ -71,7 +71,7 @@ const events = [
   ),
 ];
 
-/** A short step of the clock next to an outage or a stall cannot be told from a slow network. The manual states this limit. */
+/** Next to an outage or a stall, the size of a step of the clock is known only to 3 seconds. The manual states this limit. */
 function hasStepNearOutage({ incidents }: Script): boolean {
   const steps = incidents.filter(({ kind }) => kind === "the clock is set");
   const others = incidents.filter(({ kind }) => kind !== "the clock is set");
