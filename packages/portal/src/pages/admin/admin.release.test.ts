@@ -316,7 +316,7 @@ test("record classes are listed, added and changed; key rotation shows its progr
   await page.getByLabel("Its records are kept at least").selectOption("Forever");
   await page.getByRole("button", { name: "Save the class" }).click();
   await page.locator("tr", { hasText: "bodycam" }).getByText("Forever").waitFor();
-  await page.getByText("Stored records keep the period").waitFor();
+  await page.getByText("A longer period also applies to stored records").waitFor();
   assert.deepEqual(
     (await clientOf(server).listActions(2)).map(({ action, facts }) => [action, facts]),
     [
