@@ -27,6 +27,7 @@ function encodeClosing({ closes, absorbs, successors = [] }: Request): Change[] 
       holders: toHolders(owners),
       entries: idsOf(entries),
       parcels: parcels.map((parcel) => ({ number: parcel })),
+      fields: [], // without this member, the parties' names would not carry over
     }),
   );
   const absorbed: Change[] = absorbs
