@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createNotaryClient } from "./index.ts";
 
-const entry = { index: 7, leafHash: "00", hash: "00" };
+const entry = { index: 7, leafHash: "00", hash: "00", issuer: "clerk", subject: "2026-004711" };
 
 /** A notary that returns these pages in order and then repeats the last one. `cursors` records what it was sent. */
 function scripted(pages: readonly object[]) {
@@ -38,4 +38,11 @@ test("a page with entries is returned unchanged, with its cursor", async () => {
 test("a server that pages without end counts as unavailable, not as lacking the content", async () => {
   const { notary } = scripted([{ entries: [], next: "900" }]);
   await assert.rejects(notary.find({ limit: 1 }), { code: "UNAVAILABLE_SERVER" });
+});
+
+test("an entry without its issuer or subject is refused", async () => {
+  for (const member of ["issuer", "subject"]) {
+    const { notary } = scripted([{ entries: [{ ...entry, [member]: undefined }] }]);
+    await assert.rejects(notary.find({ limit: 1 }), { code: "UNAVAILABLE_SERVER" });
+  }
 });
