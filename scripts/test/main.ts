@@ -133,11 +133,13 @@ const env = {
   ...(!options["on-disk"] && createMemoryFolder()),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
-// On a slow machine, the stories against three notaries take a quarter of an hour in full depth.
-const fileOptions =
-  tier === "release"
-    ? { nodeOptions: [...patterns, `--test-timeout=${28 * 60_000}`], timeoutMs: 30 * 60_000 }
-    : { nodeOptions: patterns };
+// On a slow machine, one case can take a quarter of an hour in full depth, and a file can have several such cases.
+const releaseLimits = {
+  nodeOptions: [...patterns, `--test-timeout=${28 * 60_000}`],
+  silenceAfterFailureMs: 28 * 60_000,
+  timeoutMs: 60 * 60_000,
+};
+const fileOptions = tier === "release" ? releaseLimits : { nodeOptions: patterns };
 const showsCases = requestedFiles.length === 1;
 const results: FileResult[] = [];
 
