@@ -55,7 +55,14 @@ test("an order that the table calls sealed is not imported as a public one", asy
     return [...records.map(() => "imported"), ...refused.map(({ question }) => question?.code)].join();
   };
 
-  for (const header of ["Sealed", "ISSEALED", "Hidden from the public"])
+  for (const header of [
+    "Sealed",
+    "ISSEALED",
+    "Hidden from the public",
+    "Under Seal",
+    "Sealed Order",
+    "Sealed (Yes/No)",
+  ])
     assert.equal(await outcomeOf(header, "Y"), "sealed", header);
   assert.equal(await outcomeOf("SEAL_DATE", "2026-03-14"), "sealed");
   assert.equal(await outcomeOf("Access", "Under seal"), "sealed");

@@ -263,7 +263,7 @@ test("a column that says which orders are sealed waits until a person names the 
 });
 
 test("a column named Sealed is proposed before a column that only might mark sealed orders", async () => {
-  for (const other of ["Restricted", "Confidential Flag", "Seal Date"]) {
+  for (const other of ["Restricted", "Confidential Flag", "Seal Date", "Seal"]) {
     const { draft } = await openSample({ "orders.csv": `Order No,${other},Sealed\n1,N,Y\n2,N,N` });
     const seal = draft.tables[0]?.assignments.find(({ meaning }) => meaning === "entry seal");
     assert.deepEqual(seal?.value, { from: "{Sealed}", codes: {}, otherwise: "" }, other);
