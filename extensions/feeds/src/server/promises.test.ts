@@ -65,7 +65,7 @@ const events = [
   event(1, { tampering }, (world, { tampering }) => tamperWithSeveral(world, tampering)),
   event(3, {}, (world) => decide(world, "accepted")),
   event(2, {}, (world) => decide(world, "rejected")),
-  event(2, {}, undoTampering),
+  event(2, {}, (world) => undoTampering(world)),
   event(2, {}, failNamesJob),
   event(1, {}, skipNights),
   event(1, {}, repeatExport),
@@ -91,6 +91,7 @@ test("a feed keeps its promises", async (t) => {
 const deleteFile = (world: World) => tamper(world, 0, "delete the file");
 const swapInPlace = (world: World) => tamperInPlace(world, 0, false);
 const correctNewest = (world: World) => correct(world, 0);
+const forgeNewest = (world: World) => tamper(world, 0, "forge the value");
 const accept = (world: World) => decide(world, "accepted");
 
 /** The shortest stories that have broken a promise, and their neighbors. */
@@ -117,6 +118,12 @@ const stories: Record<string, [Partial<Setup>, ...((world: World) => Promise<unk
   "taking the exports now finds a swapped file": [{}, swapInPlace, accept],
   "the status is green once the genuine file is exported again": [{ repeatsFiles: false }, swapInPlace, undoTampering],
   "also in a dated set": [{ scope: "changes", layout: "dated" }, clearFlags, correctNewest, swapInPlace],
+  "and once a forgery of a corrected record is undone": [
+    { scope: "changes" },
+    correctNewest,
+    forgeNewest,
+    undoTampering,
+  ],
   "the status fails while a rejected forgery is exported": [
     {},
     (world) => tamper(world, 0, "forge the party"),
@@ -133,6 +140,19 @@ for (const [name, [setup, ...acts]] of Object.entries(stories))
       await checkFeedPromises(world);
     }
   });
+
+test("an export of changes that only repeats an earlier one leaves the warning until the next export", async (t) => {
+  useFakeClock(t);
+  const world = await openWorld(t, { ...usual, scope: "changes" });
+  await correctNewest(world);
+  await forgeNewest(world);
+
+  await undoTampering(world, 0);
+  assert.equal((await world.officer.get(world.feed)).rejectedRecords, 1);
+
+  await addRecords(world, 1, false);
+  await checkFeedPromises(world);
+});
 
 const honestAgencies: readonly Setup[] = [
   usual,

@@ -148,10 +148,14 @@ function exportAgain({ agency }: World, numbers: readonly string[]): void {
   agency.lastRows = new Map([...agency.lastRows, ...numbers.map((number) => [number, unlikeAnyRow] as const)]);
 }
 
-/** The agency restores what was tampered with, and an officer rejects the alarms. */
-export async function undoTampering(world: World): Outcome {
+/**
+ * The agency restores what was tampered with, and an officer rejects the alarms.
+ * @param newCount the day's new records. Without any, an export of changes may repeat an earlier one, and count as older.
+ */
+export async function undoTampering(world: World, newCount = 1): Outcome {
   const { agency, officer, feed, genuine, suspects } = world;
   if (suspects.size === 0) return undefined;
+  if (agency.setup.scope === "changes") addRows(world, newCount);
   for (const number of suspects.keys()) agency.rows.set(number, { ...(genuine.get(number) ?? assert.fail(number)) });
   exportAgain(world, [...suspects.keys()]);
   suspects.clear();
