@@ -267,6 +267,7 @@ async function takeShortTour(t: TestContext, { tour }: TestDemo): Promise<void> 
     await page.waitForURL(/\/vault\/\w+/);
     await page.getByRole("heading", { level: 1, name: vehicle }).waitFor();
     await page.getByRole("link", { name: "Back to the tour" }).click();
+    await page.locator("#video").waitFor();
   }
 }
 

@@ -3,7 +3,9 @@
  * compiles Playwright's and axe-core's scripts again: that costs as much as the rest of a short test. A used context is
  * emptied instead, and each test still gets a new page.
  */
+import { setTimeout } from "node:timers/promises";
 import type { Browser, BrowserContext, BrowserContextOptions, CDPSession, Page, ViewportSize } from "playwright-core";
+import { timeoutMs } from "./launch.ts";
 
 /** A context for one test. */
 export interface Lease {
@@ -49,12 +51,17 @@ async function openReusable(browser: Browser): Promise<Reusable> {
   return { context, blank, debug: await context.newCDPSession(blank) };
 }
 
+/** Playwright sets no time limit on the calls that empty a context, and Chromium may never answer one. */
 async function giveBack(reusable: Reusable, origin: string): Promise<void> {
-  const { context, blank, debug } = reusable;
+  const isEmpty = await Promise.race([tryToEmpty(reusable, origin), setTimeout(timeoutMs, false, { ref: false })]);
+  if (isEmpty) unused.push(reusable);
+  else await reusable.context.close();
+}
+
+async function tryToEmpty({ context, blank, debug }: Reusable, origin: string): Promise<boolean> {
   for (const page of context.pages()) if (page !== blank) await page.close();
   // `page.clock` replaces the clock of the whole context, and cannot be undone.
-  if (!(await blank.evaluate(() => String(Date.now).includes("[native code]") && Date.name === "Date")))
-    return context.close();
+  if (!(await blank.evaluate(() => String(Date.now).includes("[native code]") && Date.name === "Date"))) return false;
   await Promise.all([
     context.unrouteAll({ behavior: "ignoreErrors" }),
     context.clearCookies(),
@@ -63,5 +70,5 @@ async function giveBack(reusable: Reusable, origin: string): Promise<void> {
     debug.send("Storage.clearDataForOrigin", { origin, storageTypes: "all" }),
     debug.send("Network.clearBrowserCache"),
   ]);
-  unused.push(reusable);
+  return true;
 }
