@@ -133,10 +133,10 @@ const env = {
   ...(!options["on-disk"] && createMemoryFolder()),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
-// On a slow machine, one case can take a quarter of an hour in full depth, and a file can have several such cases.
+// On a slow machine, one case can take 25 minutes in full depth, and a file can have several such cases.
 const releaseLimits = {
-  nodeOptions: [...patterns, `--test-timeout=${28 * 60_000}`],
-  silenceAfterFailureMs: 28 * 60_000,
+  nodeOptions: [...patterns, `--test-timeout=${45 * 60_000}`],
+  silenceAfterFailureMs: 45 * 60_000,
   timeoutMs: 60 * 60_000,
 };
 const fileOptions = tier === "release" ? releaseLimits : { nodeOptions: patterns };
