@@ -12,7 +12,8 @@ import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 /** For headers without their spaces. The surest pattern comes first. */
 const sealHeaderPatterns = [
   /^(is|case|order|record)?(sealed|underseal)(flag|ind|indicator|yn|yesno|case|order|record|fromthepublic)?$/,
-  /^(is|date|case|order|record)?(seal(ed)?|impounded)(on|date|dt|flag|ind|yn|case|fromthepublic)?$/,
+  /^(is|case|order|record)?seal(flag|ind|yn|case|fromthepublic)$/,
+  /^(is|date|case|order|record)?(seal(ed)?|impounded)(on|date|dt|flag|ind|yn|case)?$/,
   /^(is|date|case|order|record)?(confidential|restricted)(on|date|dt|flag|ind|yn|case)?$|^hiddenfromthepublic$/,
 ];
 /** "Confidential" is missing, because it often stands for one withheld value, such as an address. */
