@@ -9,7 +9,7 @@ test("the surer header marks sealed records, wherever its column is", () => {
     ["SEAL_YN", "Impounded"],
     ["Seal from the public", "Seal"],
     ["Date Sealed", "Restricted"],
-  ]) {
+  ] as const) {
     assert.equal(findSealHeader([other, surer]), surer);
     assert.equal(findSealHeader([surer, other]), surer);
   }
