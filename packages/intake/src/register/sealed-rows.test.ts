@@ -9,6 +9,7 @@ test("the surer header marks sealed records, wherever its column is", () => {
     ["SEAL_YN", "Impounded"],
     ["Seal from the public", "Seal"],
     ["Date Sealed", "Restricted"],
+    ["Impounded from the public", "Restricted"],
   ] as const) {
     assert.equal(findSealHeader([other, surer]), surer);
     assert.equal(findSealHeader([surer, other]), surer);

@@ -13,7 +13,7 @@ import { createRefusal, type UnmappedColumn } from "./unmapped-columns.ts";
 const sealHeaderPatterns = [
   /^(is|case|order|record)?(sealed|underseal)(flag|ind|indicator|yn|yesno|case|order|record|fromthepublic)?$/,
   /^(is|case|order|record)?seal(flag|ind|yn|case|fromthepublic)$/,
-  /^(is|date|case|order|record)?(seal(ed)?|impounded)(on|date|dt|flag|ind|yn|case)?$/,
+  /^(is|date|case|order|record)?(seal(ed)?|impounded)(on|date|dt|flag|ind|yn|case|fromthepublic)?$/,
   /^(is|date|case|order|record)?(confidential|restricted)(on|date|dt|flag|ind|yn|case)?$|^hiddenfromthepublic$/,
 ];
 /** "Confidential" is missing, because it often stands for one withheld value, such as an address. */
