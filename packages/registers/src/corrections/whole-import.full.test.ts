@@ -29,7 +29,8 @@ test("a whole import", { skip: noPdfText }, async (t) => {
   const office = await openCorrectionOffice(t, ["land", "births", orders]);
   const { admin, server, recordAt } = office;
   const token = await tokenWith(server, "registrar");
-  const registrar = createRegisterClient({ url: server.url, token });
+  // This story does not test speed. In the release tier, it shares PostgreSQL and the processors with many others.
+  const registrar = createRegisterClient({ url: server.url, token, timeout: 300_000 });
   let fileCount = 0;
 
   const newSource = (): string => String(++fileCount).padEnd(64, "f");
