@@ -25,6 +25,9 @@ export interface PromiseTest<World> {
   readonly maxEvents: number;
 }
 
+/** In the tier for releases, no story starts after this time. The runner would end the test, and its failure would be lost. */
+const maxMinutes = 25;
+
 /** Chooses one of the things that exist when the event occurs. Use it with `pick`. */
 export const anyOne = fc.nat({ max: 63 });
 
@@ -62,7 +65,16 @@ export async function testPromises<World extends object>(test: PromiseTest<World
     }),
   );
 
+  // Some stories mock `Date` and `performance.now`.
+  const endsAtSeconds = isFullDepth() ? process.uptime() + runs(maxMinutes) * 60 : Number.POSITIVE_INFINITY;
+  let untoldCount = 0;
+
   async function tellStory(events: Iterable<fc.AsyncCommand<string[], World>>): Promise<void> {
+    if (process.uptime() > endsAtSeconds) {
+      untoldCount++;
+      return;
+    }
+
     const story: string[] = [];
     const world = await test.startStory();
     await fc
@@ -79,4 +91,7 @@ export async function testPromises<World extends object>(test: PromiseTest<World
     throw new Error(`${(result.errorInstance as Error).message}\n\nTo repeat it: ATTESTRY_TEST_SEED=${seed}`, {
       cause: (result.errorInstance as Error).cause,
     });
+
+  // This is how Node prints a skipped test, so the runner shows the line and counts one skip.
+  if (untoldCount > 0) console.log(`﹣ ${untoldCount} of ${result.numRuns} stories # Time ran out.`);
 }
