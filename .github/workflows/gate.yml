@@ -31,7 +31,7 @@ jobs:
       contents: read
     # .ci/tools needs root and Debian 12. This Node only starts npm: the lockfile pins the one that runs the tests.
     container:
-      image: node:24-bookworm
+      image: node:26-bookworm
       options: --init --shm-size=2g # tests kill processes, and wait until they are gone
     steps:
       - uses: actions/checkout@3d3c42e5aac5ba805825da76410c181273ba90b1 # v7.0.1
@@ -47,6 +47,10 @@ jobs:
         with:
           go-version-file: packages/server/interop/go/go.mod
           cache: false
+      - uses: actions/setup-java@d1374f8ac74474200d16ef8ecee22c7ae7a51880 # v6.3.0
+        with:
+          distribution: temurin
+          java-version: 25
       - name: Run the part
         run: .ci/run ${RELEASE:+--release} "$PART"
         env:

@@ -1,10 +1,10 @@
 module attestry/bench/tessera-peer
 
-go 1.25.0
+go 1.27.0
 
 require (
 	github.com/transparency-dev/tessera v1.0.4
-	golang.org/x/mod v0.36.0
+	golang.org/x/mod v0.44.0
 )
 
 require (

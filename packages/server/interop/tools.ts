@@ -11,7 +11,7 @@ export type Toolset = { readonly commandOf: CommandOf } | { readonly missing: st
 const here = import.meta.dirname;
 /** These programs end before Java's optimizing compiler pays for itself. */
 export const javaOptions: readonly string[] = ["-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"];
-export const dependencyPlugin = "org.apache.maven.plugins:maven-dependency-plugin:3.8.1";
+export const dependencyPlugin = "org.apache.maven.plugins:maven-dependency-plugin:3.11.0";
 /** Builds without optimization and debug information, since these programs run briefly and nobody debugs them. */
 const goOptions = ["-gcflags=all=-N -l -dwarf=false", "-ldflags=-s -w"];
 
@@ -43,7 +43,7 @@ export async function pythonTools(folder: string): Promise<Toolset> {
     ["a virtual environment", ["python3", "-m", "venv", venv]],
     ["the Python packages", [...pip, "--only-binary=:all:", "--requirement", join(here, "python/requirements.txt")]],
   ];
-  const missing = await firstProblem(steps, { seconds: 600 });
+  const missing = await firstProblem(steps, { cwd: join(here, "python"), seconds: 600 });
   if (missing !== undefined) return { missing };
   // Python compiles each module when it is first imported. `pycache_prefix` puts that bytecode outside the repository.
   return {
@@ -68,7 +68,7 @@ export async function javaTools(folder: string): Promise<Toolset> {
   return { commandOf: (tool) => ["java", ...javaOptions, "-cp", classes, tool] };
 }
 
-export const generatorVersion = "7.27.0";
+export const generatorVersion = "7.29.0";
 
 /** OpenAPI Generator, from Maven Central. Its tool `mvn` is Maven, which builds the client that it writes for Java. */
 export async function generatorTools(folder: string): Promise<Toolset> {
