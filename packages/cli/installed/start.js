@@ -42,7 +42,7 @@ else {
 
 function pinnedNode() {
   if (version === undefined) {
-    console.error(`attestry: Node ${process.version} is too old. Install the latest Node 24 or 26.`);
+    console.error(`attestry: Node ${process.version} is too old. Install the latest Node 26.`);
     process.exit(3);
   }
   const cache = join(process.env.XDG_CACHE_HOME || join(homedir(), ".cache"), "attestry");
@@ -57,7 +57,7 @@ function pinnedNode() {
   }
   if (existsSync(executable)) return executable;
   console.error(
-    `attestry: Node ${version} could not be downloaded. Install it or the latest Node 24, or check the network and try again.`,
+    `attestry: Node ${version} could not be downloaded. Install it yourself, or check the network and try again.`,
   );
   process.exit(3);
 }
