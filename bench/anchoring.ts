@@ -131,7 +131,7 @@ async function measureAnchoredProof(url: string): Promise<{ gas: number; verifyM
 type Client = ReturnType<typeof createNotaryClient>;
 
 async function awaitAnchor(client: Client): Promise<Awaited<ReturnType<Client["anchors"]>>[number]> {
-  for (const deadline = Date.now() + 60_000; Date.now() < deadline; ) {
+  for (const deadline = Date.now() + 60_000; Date.now() < deadline;) {
     const finalAnchor = (await client.anchors(500)).find(({ state }) => state === "final");
     if (finalAnchor !== undefined) return finalAnchor;
     await new Promise((resolve) => setTimeout(resolve, 250));

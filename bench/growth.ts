@@ -108,7 +108,7 @@ async function fillLog(data: string, count: number): Promise<void> {
   const sequencer = await createSequencer({ store, signHead: (head) => signer.sign(head) });
   const template = parseSign1((await makeStatements(loadLocalSigner(data), 1))[0] as Uint8Array);
   const issuedAt = Math.floor(Date.now() / 1000);
-  for (let entryCount = sequencer.head.size; entryCount < count; ) {
+  for (let entryCount = sequencer.head.size; entryCount < count;) {
     const entries: AdmittedEntry[] = [];
     for (; entries.length < 2048 && entryCount < count; entryCount++) entries.push(createFakeEntry(template, issuedAt));
     await sequencer.submit(entries);

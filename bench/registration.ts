@@ -111,7 +111,7 @@ async function measureLatencies(
   const latencies: number[] = [];
   const pending: Promise<void>[] = [];
   const start = performance.now();
-  for (let sentCount = 0; sentCount < statements.length; ) {
+  for (let sentCount = 0; sentCount < statements.length;) {
     const dueCount = Math.min(statements.length, Math.floor(((performance.now() - start) / 1000) * rate));
     for (; sentCount < dueCount; sentCount++) {
       const scheduledAt = start + (sentCount * 1000) / rate;

@@ -46,7 +46,7 @@ export const benchStart: Bench = async ({ folder, quick }) => {
 async function processorSecondsUntilIdle(pid: number): Promise<number> {
   const treeSeconds = (rootPid: number): number =>
     childPidsOf(rootPid).reduce((sum, id) => sum + treeSeconds(id), processorSeconds(rootPid));
-  for (let before = treeSeconds(pid); ; ) {
+  for (let before = treeSeconds(pid); ;) {
     await pause(1000);
     const now = treeSeconds(pid);
     if (now - before < 0.025) return now;

@@ -101,7 +101,7 @@ async function stopNotary(): Promise<void> {
 
 /** Waits until the local ledger has an anchor that covers every entry. */
 async function waitUntilAnchored(server: string): Promise<void> {
-  for (const deadline = Date.now() + 60_000; Date.now() < deadline; ) {
+  for (const deadline = Date.now() + 60_000; Date.now() < deadline;) {
     const { treeSize } = (await (await fetch(`${server}/v1/status`)).json()) as { treeSize: number };
     const { anchors } = (await (await fetch(`${server}/v1/anchors`)).json()) as {
       anchors: { size: number; state: string }[];

@@ -2,8 +2,8 @@
  * Finds the members that are lost between a route's schemas and its code. The compiler accepts an object that lacks an
  * optional member and has another one instead. So it misses a renamed optional member of an object that is passed on whole.
  */
-import * as ast from "typescript/unstable/ast";
-import { API, type Checker, type Type, TypeFlags, type TypeReference } from "typescript/unstable/sync";
+import * as ast from "typescript/ast";
+import { API, type Checker, type Type, TypeFlags, type TypeReference } from "typescript/sync";
 
 /**
  * Gives each file's lost members: `request.body.days` for a member of a request that is passed to a function which does not take
@@ -13,7 +13,7 @@ import { API, type Checker, type Type, TypeFlags, type TypeReference } from "typ
 export function findLostMembers(configPath: string, files: readonly string[]): Map<string, string[]> {
   const api = new API();
   try {
-    const { program, checker } = api.updateSnapshot({ openProjects: [configPath] }).getProject(configPath)!;
+    const { program, checker } = api.createSnapshot({ openProjects: [configPath] }).getConfiguredProject(configPath)!;
     function findInFile(file: string): string[] {
       const source = program.getSourceFile(file)!;
       const finders = /from "fastify"|ReplyOf/.test(source.text)

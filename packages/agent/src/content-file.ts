@@ -56,7 +56,7 @@ async function withSpace(space: DiskSpace, write: () => Promise<boolean>): Promi
  */
 async function writeFully(file: FileHandle, bytes: Uint8Array, position: number): Promise<boolean> {
   try {
-    for (let offset = 0; offset < bytes.length; )
+    for (let offset = 0; offset < bytes.length;)
       offset += (await file.write(bytes, offset, bytes.length - offset, position + offset)).bytesWritten;
     return true;
   } catch (error) {

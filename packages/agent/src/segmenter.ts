@@ -145,7 +145,7 @@ export function createSegmenter(
     add({ bytes, at: start, notBefore, isPartial = false, isHeader = false, channel: nextChannel }, timeMs) {
       if (start !== undefined) tick(timeMs);
       if (bytes.length > 0 && nextChannel !== channel) end(timeMs);
-      for (let rest = bytes; rest.length > 0; ) {
+      for (let rest = bytes; rest.length > 0;) {
         if (length === 0) beginSegment(nextChannel);
         const limit = maxBytes();
         const slice = rest.subarray(0, Math.max(0, limit - length));

@@ -244,7 +244,7 @@ function allocateReserve(path: string): boolean {
   let descriptor: number | undefined;
   try {
     descriptor = openSync(path, "w", 0o600);
-    for (let offset = 0; offset < reservedBytes; ) offset += writeSync(descriptor, zeros);
+    for (let offset = 0; offset < reservedBytes;) offset += writeSync(descriptor, zeros);
     fsyncSync(descriptor);
     return true;
   } catch {

@@ -52,7 +52,7 @@ const fileHeaderLength = 13;
 const tagTypes = { video: 9, script: 18 } as const;
 
 function* splitTags(film: Buffer): Generator<Tag> {
-  for (let offset = fileHeaderLength; offset < film.length; ) {
+  for (let offset = fileHeaderLength; offset < film.length;) {
     const bytes = film.subarray(offset, offset + 15 + film.readUIntBE(offset + 1, 3));
     const isHeader = bytes[0] === tagTypes.script || bytes[12] === 0;
     const isKeyFrame = bytes[0] === tagTypes.video && bytes.readUInt8(11) >> 4 === 1;

@@ -32,7 +32,7 @@ export function createContainerRequests(container: Blobs.ContainerClient, guard:
       byPage(from: { continuationToken?: string }): AsyncIterator<P>;
     },
   ): AsyncGenerator<P> {
-    for (let cursor = {}; ; ) {
+    for (let cursor = {}; ;) {
       const page: P = (await send((options) => list(options).byPage(cursor).next())).value;
       yield page;
       if (!page.continuationToken) return;

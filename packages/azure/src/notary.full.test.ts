@@ -105,7 +105,7 @@ test("a vault moves from its keyring to Key Vault and back, and can still read w
   configure({ keys });
   const server = await startVaultServer(t, { data });
   await server.ask("POST", "/v1/vault/keys/rotate", { body: { forget: true } });
-  for (let state = "running"; state !== "done"; ) {
+  for (let state = "running"; state !== "done";) {
     const now = await (await server.ask("GET", "/v1/vault/keys")).json();
     state = (now as { rotation: { state: string } }).rotation.state;
     assert.notEqual(state, "failed");

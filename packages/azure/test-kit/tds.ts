@@ -231,7 +231,7 @@ function parseText(bytes: Buffer, start: number): [string, number] {
     return [bytes.toString("utf16le", at + 2, at + 2 + length), at + 2 + length];
   }
   const chunks: Buffer[] = [];
-  for (at += 8; ; ) {
+  for (at += 8; ;) {
     const length = bytes.readUInt32LE(at);
     at += 4;
     if (length === 0) return [Buffer.concat(chunks).toString("utf16le"), at];

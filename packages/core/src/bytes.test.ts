@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { suite, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import * as native from "./bytes.ts";
 
 /** A second instance of the module, loaded while the runtime seems to lack the codecs. */
@@ -26,8 +26,8 @@ const codecs = [
 for (const [name, module] of Object.entries({ native, portable: await loadWithoutCodecs() })) {
   suite(name, () => {
     for (const [encoding, encode, decode] of codecs) {
-      test(`${encoding} encodes as Buffer does, and decodes again`, () => {
-        fc.assert(
+      test(`${encoding} encodes as Buffer does, and decodes again`, async () => {
+        await fc.assert(
           fc.property(fc.uint8Array({ maxLength: 100 }), (bytes) => {
             const text = Buffer.from(bytes).toString(encoding);
             assert.equal(module[encode](bytes), text);
@@ -36,9 +36,9 @@ for (const [name, module] of Object.entries({ native, portable: await loadWithou
         );
       });
 
-      test(`${encoding} accepts only the canonical text`, () => {
+      test(`${encoding} accepts only the canonical text`, async () => {
         const texts = fc.string({ unit: fc.constantFrom(..."AQgwBa0f+/-_= \né"), maxLength: 8 });
-        fc.assert(
+        await fc.assert(
           fc.property(texts, (text) => {
             const bytes = Buffer.from(text, encoding);
             if (bytes.toString(encoding) === text) assert.deepEqual(module[decode](text), new Uint8Array(bytes));

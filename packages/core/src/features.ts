@@ -20,15 +20,7 @@ export interface PreviewFeature {
 }
 
 export type StableId =
-  | "files"
-  | "storedFiles"
-  | "registers"
-  | "recordings"
-  | "backups"
-  | "witnesses"
-  | "ledgers"
-  | "databases"
-  | "linux";
+  "files" | "storedFiles" | "registers" | "recordings" | "backups" | "witnesses" | "ledgers" | "databases" | "linux";
 
 export type PreviewId =
   | "feeds"

@@ -1,5 +1,5 @@
 /** Random changes to some of a file's bytes, for seeded properties. */
-import fc from "fast-check";
+import * as fc from "fast-check";
 
 export type ByteChanges = readonly (readonly [at: number, added: number])[];
 

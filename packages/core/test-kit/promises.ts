@@ -2,7 +2,7 @@
  * Runs a model-based test: random stories of ordinary events, with the promises checked after each event. fast-check
  * shrinks a story that breaks a promise to its shortest form. contributing/testing.md says how to write such a test.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { isFullDepth, runs } from "./runs.ts";
 
 /** Does something as a user would, and updates the model. It returns what it did, or undefined if it does not apply. */
@@ -86,12 +86,12 @@ export async function testPromises<World extends object>(test: PromiseTest<World
 
   const stories = fc.commands([commands], { maxCommands: test.maxEvents, size: "max" });
   const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? (isFullDepth() ? Date.now() : 1));
-  const result = await fc.check(fc.asyncProperty(stories, tellStory), { seed, numRuns: runs(test.stories) });
-  if (result.failed)
-    throw new Error(`${(result.errorInstance as Error).message}\n\nTo repeat it: ATTESTRY_TEST_SEED=${seed}`, {
-      cause: (result.errorInstance as Error).cause,
-    });
+  const numRuns = runs(test.stories);
+  await fc.assert(fc.property(stories, tellStory), { seed, numRuns }).catch((report: Error) => {
+    const failure = report.cause instanceof Error ? report.cause : report;
+    throw new Error(`${failure.message}\n\nTo repeat it: ATTESTRY_TEST_SEED=${seed}`, { cause: failure.cause });
+  });
 
   // This is how Node prints a skipped test, so the runner shows the line and counts one skip.
-  if (untoldCount > 0) console.log(`﹣ ${untoldCount} of ${result.numRuns} stories # Time ran out.`);
+  if (untoldCount > 0) console.log(`﹣ ${untoldCount} of ${numRuns} stories # Time ran out.`);
 }

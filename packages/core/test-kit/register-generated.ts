@@ -2,7 +2,7 @@
  * Generates valid and invalid histories of a land register from a list of numbers. Each move reads the current state
  * and attempts a step that may or may not be allowed. The same numbers give the same history on every engine.
  */
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { charges, type Decision, type RecordState } from "../src/register/index.ts";
 import type { AgainStep, HistoryStep } from "./register-histories.ts";
 import { nameOf } from "./register-people.ts";

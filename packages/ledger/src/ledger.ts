@@ -22,8 +22,7 @@ export interface BlockPosition {
  * `final`: permanent, by the ledger's own rule.
  */
 export type AnchorPosition =
-  | { readonly state: "absent" }
-  | { readonly state: "included" | "final"; readonly place: BlockPosition };
+  { readonly state: "absent" } | { readonly state: "included" | "final"; readonly place: BlockPosition };
 
 export interface Submission {
   /** The log's own ES256 key, for ledgers that check it. */

@@ -25,7 +25,7 @@ export async function hasPasskeyApproval(storage: Storage, host: string): Promis
   // A passkey's authenticator data begins with this hash (Web Authentication Level 3, §6.1).
   const hostHash = sha256(encodeUtf8(host));
   const isFound = await readStore(storage, async (store) => {
-    for (let afterEntry: number | undefined = -1; afterEntry !== undefined; ) {
+    for (let afterEntry: number | undefined = -1; afterEntry !== undefined;) {
       const steps = await scanSteps(store, afterEntry, pageSize);
       if (steps.some(({ step }) => Buffer.from(step).includes(hostHash))) return true;
       afterEntry = steps.at(-1)?.entry;

@@ -99,7 +99,7 @@ export function createRegisterArchive(context: RegisterContext): RegisterArchive
         missingCount: await reader.countMissingRecords(register),
       })),
     async *readRecords(register, viewer, after) {
-      for (let cursor: string | undefined = after; cursor !== undefined; ) {
+      for (let cursor: string | undefined = after; cursor !== undefined;) {
         const requestContext = context.startRequest();
         const view = createRegisterView(requestContext, register, viewer);
         const start: string = cursor;

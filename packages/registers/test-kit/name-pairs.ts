@@ -1,6 +1,6 @@
 /** Names as somebody types them and as an index has them, by how they must match. */
 import { hash } from "node:crypto";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { NameMatch } from "../src/fields/names/compare-names.ts";
 
 type Pair = readonly [typed: string, stored: string];

@@ -1,9 +1,11 @@
 /** A wallet, built from the libraries of the OpenWallet Foundation. */
 import { createHash, generateKeyPairSync, type KeyObject, randomBytes, sign } from "node:crypto";
-import { clientAuthenticationAnonymous, type Jwk, setGlobalConfig } from "@openid4vc/oauth2";
+import { type CallbackContext, clientAuthenticationAnonymous, setGlobalConfig } from "@openid4vc/oauth2";
 import { Openid4vciClient } from "@openid4vc/openid4vci";
 
 setGlobalConfig({ allowInsecureUrls: true });
+
+type Jwk = Awaited<ReturnType<CallbackContext["signJws"]>>["signerJwk"];
 
 export interface Wallet {
   readonly privateKey: KeyObject;
@@ -18,6 +20,8 @@ interface Dishonest {
   /** Names this key in the proof, though it signs with its own. */
   readonly jwk?: Jwk;
   readonly nonce?: string;
+  /** The time that the wallet's clock shows. */
+  readonly issuedAt?: Date;
 }
 
 export function createWallet(): Wallet {
@@ -28,13 +32,13 @@ export function createWallet(): Wallet {
       clientAuthentication: clientAuthenticationAnonymous(),
       decryptJwe: () => ({ decrypted: false }),
       generateRandom: (length) => randomBytes(length),
-      hash: (data, name) => createHash(name.replace("-", "")).update(data).digest(),
-      signJwt(_signer, { header, payload }) {
-        const content = [header, payload]
-          .map((part) => Buffer.from(JSON.stringify(part)).toString("base64url"))
-          .join(".");
-        const signature = sign("sha256", Buffer.from(content), { key: privateKey, dsaEncoding: "ieee-p1363" });
-        return { jwt: `${content}.${signature.toString("base64url")}`, signerJwk: jwk };
+      hash: (data, name) =>
+        createHash(name.replace("-", ""))
+          .update(Buffer.from(data as string))
+          .digest(),
+      signJws(_signer, { signingInputBytes }) {
+        const signature = sign("sha256", signingInputBytes, { key: privateKey, dsaEncoding: "ieee-p1363" });
+        return { signature: signature.toString("base64url"), signerJwk: jwk };
       },
     },
   });
@@ -59,7 +63,8 @@ export function createWallet(): Wallet {
       return async (options = {}) => {
         const nonce = options.nonce ?? (await client.requestNonce({ issuerMetadata })).c_nonce;
         const signer = { method: "jwk", alg: "ES256", publicJwk: options.jwk ?? jwk } as const;
-        const { jwt } = await client.createCredentialRequestJwtProof({ ...wanted, signer, nonce });
+        const { issuedAt = new Date() } = options;
+        const { jwt } = await client.createCredentialRequestJwtProof({ ...wanted, signer, nonce, issuedAt });
         const accessToken = granted.accessTokenResponse.access_token;
         const { credentialResponse } = await client.retrieveCredentials({
           ...wanted,

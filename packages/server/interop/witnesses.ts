@@ -34,7 +34,7 @@ export async function startTheirWitness(commandOf: CommandOf, logKey: string): P
 /** Waits for the witness's cosignatures for up to half a minute. After that, the checks report what is missing. */
 export async function awaitCosignatures(notary: Notary, witness: WitnessHello | undefined): Promise<void> {
   const wanted = witness?.verifierKeys.length ?? 0;
-  for (const deadline = Date.now() + 30_000; Date.now() < deadline; ) {
+  for (const deadline = Date.now() + 30_000; Date.now() < deadline;) {
     const { signatures } = parseNote(await readCheckpoint(notary.url));
     if (signatures.length >= notary.verifierKeys.length + wanted) return;
     await new Promise((resolve) => setTimeout(resolve, 50));

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Worker } from "node:worker_threads";
 import { sha256 } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../core/test-kit/runs.ts";
 import { sampleContent } from "../test-kit/sample-vault.ts";
 import { type ContentHash, createContentHash } from "./content-hash.ts";
@@ -25,7 +25,7 @@ test("a hash whose thread ended gives no digest of the rest", async () => {
 test("content is hashed correctly in any chunks, in parallel on one thread", async () => {
   const pieces = fc.array(fc.integer({ min: 0, max: 300_000 }), { maxLength: 8 });
   await fc.assert(
-    fc.asyncProperty(fc.array(pieces, { minLength: 1, maxLength: 5 }), async (contents) => {
+    fc.property(fc.array(pieces, { minLength: 1, maxLength: 5 }), async (contents) => {
       const digests = contents.map(async (lengths, seed) => {
         const content = sampleContent(
           lengths.reduce((sum, length) => sum + length, 0),

@@ -7,7 +7,7 @@ import crypto, { type CipherGCM, createHash, type Hash, type KeyObject } from "n
 import { syncBuiltinESMExports } from "node:module";
 import { type TestContext, test } from "node:test";
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../core/test-kit/runs.ts";
 import {
   access,
@@ -165,7 +165,7 @@ test("no nonce is reused after any crash, and nothing acknowledged is lost", asy
   const base = await openTestVault(t, { folder: temporaryFolder(t) });
   let seed = 1;
   await fc.assert(
-    fc.asyncProperty(fc.array(life, { minLength: 1, maxLength: 4 }), async (lives) => {
+    fc.property(fc.array(life, { minLength: 1, maxLength: 4 }), async (lives) => {
       const { id } = await base.beginUpload({ who: "clerk" });
       const sent: Sent = { content: new Uint8Array(), counted: 0 };
       for (const one of lives) {

@@ -147,7 +147,7 @@ export function createUploadSession(state: UploadSessionState): UploadSession {
   }
 
   async function addAcrossSegments(chunk: Uint8Array): Promise<void> {
-    for (let offset = 0; offset < chunk.length; ) {
+    for (let offset = 0; offset < chunk.length;) {
       // A full segment is encrypted only when another byte arrives, because an object's last segment has a different
       // nonce.
       if (filledBytes === segmentCapacity(nextSegmentIndex)) await writeSegment(false);

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { AttestryError, encodeHex, equalBytes, sha256 } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../core/test-kit/runs.ts";
 import { refusal } from "../../server/test-kit/notary.ts";
 import {
@@ -64,7 +64,7 @@ test("an upload that is interrupted anywhere and resumed has the same content", 
   const edges = [firstPlaintextLength, firstPlaintextLength + plaintextLength, 3_000_000];
   const size = fc.oneof(fc.constantFrom(...edges), fc.integer({ min: 0, max: 3_500_000 }));
   await fc.assert(
-    fc.asyncProperty(size, fc.array(cut, { maxLength: 4 }), fc.boolean(), async (length, cuts, isDeclared) => {
+    fc.property(size, fc.array(cut, { maxLength: 4 }), fc.boolean(), async (length, cuts, isDeclared) => {
       const content = sampleContent(length, length);
       const { id } = await vault.beginUpload({ who: "clerk", size: isDeclared ? length : undefined });
       for (const { at, after } of cuts) {
@@ -349,7 +349,7 @@ test("simultaneous uploads share the limit of segments in memory, and all comple
   const contents = Array.from({ length: 5 }, (_, seed) => sampleContent(3_500_000, seed));
   const store = async (content: Uint8Array): Promise<void> => {
     const { id } = await vault.beginUpload({ who: "clerk", size: content.length });
-    for (let isComplete = false; !isComplete; ) {
+    for (let isComplete = false; !isComplete;) {
       const { offset } = await vault.readUpload(id);
       const appended = vault.appendToUpload(id, offset, inPieces(content.subarray(offset)));
       isComplete = await appended.then(

@@ -1,7 +1,7 @@
 /** The contract tests for every `ObjectStore` driver. A driver's test file calls `testObjectStore` once. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newObjectId, type ObjectStore, segmentLength } from "../src/objects/object-store.ts";
 import { testLostConnection } from "./lost-connection.contract.ts";
 import type { ContractOptions, ObjectFixture, TestContext } from "./object-fixture.ts";
@@ -315,7 +315,7 @@ export function testObjectStore(
     );
     const history = fc.array(step, { minLength: 4, maxLength: 16 });
     await fc.assert(
-      fc.asyncProperty(history, async (steps) => {
+      fc.property(history, async (steps) => {
         const model = createModel();
         const ids = [newObjectId(), newObjectId()];
         for (const { act, object, index } of steps) {

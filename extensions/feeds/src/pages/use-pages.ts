@@ -21,7 +21,7 @@ export function usePages<Item extends { readonly id: string }>(
   const last = useRef<readonly Item[]>(undefined);
   const { value, problem } = useRemote(async () => {
     const items: Item[] = [];
-    for (let page: readonly Item[] | undefined; items.length <= count && (page?.length ?? pageSize) === pageSize; ) {
+    for (let page: readonly Item[] | undefined; items.length <= count && (page?.length ?? pageSize) === pageSize;) {
       page = await load(items.at(-1)?.id);
       items.push(...page);
     }

@@ -1,7 +1,7 @@
 // The promises about feeds (docs/reference/promises.md), tried on random stories of an agency's nights.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyOne, defineEvent, oneIn, testPromises } from "../../../../packages/core/test-kit/promises.ts";
 import { sampleCases } from "../../../../packages/core/test-kit/runs.ts";
 import { describeSetup, type Setup } from "../../test-kit/server/promises/agency.ts";

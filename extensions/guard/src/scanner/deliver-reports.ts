@@ -23,7 +23,7 @@ export async function deliverReports(state: GuardState, notary: NotaryClient, ne
   const selectScansAfter = state.db.prepare(
     `SELECT number FROM scans WHERE entry > ? ORDER BY number LIMIT ${maxScansPerRequest}`,
   );
-  for (let deliveredEntry = (await notary.reportScans([lastReport])) ?? -1; deliveredEntry < lastReport.entry; ) {
+  for (let deliveredEntry = (await notary.reportScans([lastReport])) ?? -1; deliveredEntry < lastReport.entry;) {
     const reports: GuardReport[] = [];
     let length = 0;
     for (const { number } of selectScansAfter.all(deliveredEntry)) {

@@ -56,7 +56,7 @@ async function compareWithLog(state: GuardState, notary: NotaryClient, issuer: s
   const { name, follows } = state.settings();
   const newestLoggedHash = await findNewestLoggedHash({ notary, issuer }, name);
   const unregisteredScans: StoredScan[] = [];
-  for (let scan = readLastScan(state); scan !== undefined; ) {
+  for (let scan = readLastScan(state); scan !== undefined;) {
     if (scan.hash === newestLoggedHash)
       return scan.entry === undefined ? [scan, ...unregisteredScans] : unregisteredScans;
     unregisteredScans.unshift(scan);

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { Recording } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { defineEvent, testPromises } from "../../../core/test-kit/promises.ts";
 import { readBeepTime, readPictureTimes, recordCamera } from "../../test-kit/play-camera.ts";
 import { beepMsOf, type Incident, type Script, shotsOf } from "../../test-kit/scripted-camera.ts";

@@ -88,7 +88,7 @@ async function findLength(reader: ByteReader, element: ElementHeader): Promise<n
   if (!element.isUnknownSize) return element.headerLength + element.length;
   if (element.id === elementIds.segment) return element.headerLength;
   let length = element.headerLength;
-  for (let child = await peekElement(reader, length); child && child.id < minTopLevelId; ) {
+  for (let child = await peekElement(reader, length); child && child.id < minTopLevelId;) {
     const end = length + child.headerLength + child.length;
     if (end > maxUnitBytes) return end;
     if ((await reader.peek(end)).length < end) break;

@@ -69,7 +69,7 @@ async function* readWhole(
   dropsRest: () => boolean,
   wholeLengthOf: (bytes: Uint8Array) => number,
 ): AsyncGenerator<Uint8Array> {
-  for (let [heldLength, isDivided] = [0, false]; ; ) {
+  for (let [heldLength, isDivided] = [0, false]; ;) {
     const bytes = await reader.peek(heldLength + 1);
     if (bytes.length === heldLength) return dropsRest() ? undefined : yield* reader.rest();
     const wholeLength = wholeLengthOf(bytes);

@@ -54,7 +54,7 @@ async function findFragmentEnd({ size, read }: Content): Promise<number> {
 }
 
 async function findClusterEnd({ size, read }: Content): Promise<number> {
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const bytes = await read(offset, offset + 12);
     const element = ifReadable(() => readElementHeader(bytes, 0));
     if (element === undefined) return size - offset < 12 ? offset : size;

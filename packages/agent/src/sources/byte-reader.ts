@@ -19,7 +19,7 @@ export function createByteReader(chunks: AsyncIterable<SourceChunk>): ByteReader
   let offset = 0;
   async function peek(length: number): Promise<Uint8Array> {
     const pieces = [buffer];
-    for (let total = buffer.length; total < length; ) {
+    for (let total = buffer.length; total < length;) {
       const { done, value } = await iterator.next();
       if (done) break;
       pieces.push(value.bytes);

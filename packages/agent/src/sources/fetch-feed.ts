@@ -42,7 +42,7 @@ export async function* fetchFeed(
   let expectsData = dataExtensions.test(new URL(url).pathname);
   let followsOutage = false;
   const startedAt = performance.now();
-  for (let nextRequestAt = startedAt; !stop.aborted; ) {
+  for (let nextRequestAt = startedAt; !stop.aborted;) {
     try {
       const signal = AbortSignal.any([stop, AbortSignal.timeout(Math.max(every, 5000))]);
       const bytes = await readBody(await fetch(url, { headers, signal }));

@@ -82,7 +82,7 @@ async function* passThrough(reader: ByteReader, time: Pick<SourceChunk, "at"> = 
 
 /** Waits until `headerLength` can tell; undefined if the content ends before that. */
 async function peekHeaderLength(reader: ByteReader): Promise<number | undefined> {
-  for (let knownLength = 0; ; ) {
+  for (let knownLength = 0; ;) {
     const bytes = await reader.peek(knownLength + 1);
     const length = headerLength(bytes);
     if (length !== undefined || bytes.length === knownLength) return length;
@@ -135,7 +135,7 @@ async function* copyBox(
 ): AsyncGenerator<SourceChunk> {
   // In a file, a fragment with all tracks lasts until the next one begins.
   const endMs = isTimed && channel === undefined ? startMs : startMs + durationMs;
-  for (let remaining = length; remaining > 0 && (await reader.peek(1)).length > 0; ) {
+  for (let remaining = length; remaining > 0 && (await reader.peek(1)).length > 0;) {
     const bytes = reader.take(remaining);
     remaining -= bytes.length;
     const endsFragment = remaining === 0 && type === "mdat";
@@ -150,7 +150,7 @@ async function* copyBox(
  */
 export function headerLength(bytes: Uint8Array): number | undefined {
   let hasMovie = false;
-  for (let offset = 0; offset <= maxHeaderLength; ) {
+  for (let offset = 0; offset <= maxHeaderLength;) {
     const box = readBoxHeader(bytes.subarray(offset));
     if (box === undefined) return bytes.length - offset < maxBoxHeaderLength ? undefined : 0;
     if (offset === 0 && box.type !== "ftyp") return 0;

@@ -20,7 +20,7 @@ export async function* readGrowingFile(
     typeof idleLimit === "number" ? async (idleMs: number): Promise<boolean> => idleMs >= idleLimit : idleLimit;
   const file: FileHandle = await open(path, "r");
   try {
-    for (let [offset, lastReadAt] = [0, performance.now()]; ; ) {
+    for (let [offset, lastReadAt] = [0, performance.now()]; ;) {
       const { bytesRead, buffer } = await file.read(new Uint8Array(256 * 1024), { position: offset });
       if (bytesRead > 0) {
         offset += bytesRead;

@@ -4,7 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, test } from "node:test";
 import { compareContent, sha256 } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { byteChanges, withChanges } from "../../../core/test-kit/byte-changes.ts";
 import { contentOf } from "../../../core/test-kit/recording.ts";
 import { runs } from "../../../core/test-kit/runs.ts";
@@ -30,7 +30,7 @@ describe("a clip that verifies after a change outside its frames", { skip: witho
       const { parsed } = await clipFile(await signFile(original), original, choice, path);
       const [clip, expected] = [readFileSync(path), played(path)];
       assert.deepEqual([...new Set(expected.map(({ track }) => track))], [0, 1]);
-      const property = fc.asyncProperty(byteChanges(offsetsOutsideFrames(clip)), async (changes) => {
+      const property = fc.property(byteChanges(offsetsOutsideFrames(clip)), async (changes) => {
         const changed = withChanges(clip, changes);
         if (!(await compareContent(parsed, sha256(changed), contentOf(changed)))?.isIntact) return;
         writeFileSync(path, changed);

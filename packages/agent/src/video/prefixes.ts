@@ -18,7 +18,7 @@ export function hashPrefixes(blocks: Iterable<Uint8Array>, size: number): Hashed
   const digests: Uint8Array[] = [];
   let offset = 0;
   for (const block of blocks) {
-    for (let position = 0; position < block.length; ) {
+    for (let position = 0; position < block.length;) {
       const part = block.subarray(position, position + step - (offset % step));
       hash.update(part);
       position += part.length;

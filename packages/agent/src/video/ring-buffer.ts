@@ -42,7 +42,7 @@ export function* fillRing(ring: RingBuffer, descriptor: number, size: number): G
     const slot = bytes
       .subarray((block % slotCount) * blockLength)
       .subarray(0, Math.min(blockLength, size - block * blockLength));
-    for (let offset = 0; offset < slot.length; ) {
+    for (let offset = 0; offset < slot.length;) {
       const count = readSync(descriptor, slot, offset, slot.length - offset, block * blockLength + offset);
       if (count === 0) throw new RangeError("The file has become shorter.");
       offset += count;

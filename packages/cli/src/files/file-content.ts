@@ -36,7 +36,7 @@ export function isStream(path: string): boolean {
 function contentOf(file: FileHandle, size: number): Content {
   const read: Content["read"] = async (from, to) => {
     const bytes = new Uint8Array(to - from);
-    for (let offset = 0; offset < Math.min(to, size) - from; ) {
+    for (let offset = 0; offset < Math.min(to, size) - from;) {
       const { bytesRead } = await file.read(bytes, offset, bytes.length - offset, from + offset);
       if (bytesRead === 0) throw new AttestryError("CONFLICT_FILE_CHANGED", "A file became shorter while it was read.");
       offset += bytesRead;

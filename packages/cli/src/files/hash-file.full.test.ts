@@ -194,7 +194,7 @@ test("a busy process starts its threads later, without a warning", async (t) => 
   }
   let busy = true;
   for await (const _ of hashFiles(source(), () => {
-    for (const start = performance.now(); busy && performance.now() - start < 700; );
+    for (const start = performance.now(); busy && performance.now() - start < 700;);
     busy = false;
   }));
   await new Promise(setImmediate); // warnings are emitted on the next turn of the event loop

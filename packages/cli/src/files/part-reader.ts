@@ -99,7 +99,7 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
 }
 
 async function readFully(file: FileHandle, buffer: Uint8Array, offset: number): Promise<Uint8Array> {
-  for (let filledBytes = 0; filledBytes < buffer.length; ) {
+  for (let filledBytes = 0; filledBytes < buffer.length;) {
     const { bytesRead } = await file.read(buffer, filledBytes, buffer.length - filledBytes, offset + filledBytes);
     if (bytesRead === 0) throw createErrnoError(fileChangedCode); // the file was truncated
     filledBytes += bytesRead;

@@ -70,7 +70,7 @@ async function hashLarge(
   let current = Buffer.allocUnsafeSlow(chunkBytes);
   let spare = Buffer.allocUnsafeSlow(chunkBytes);
   let size = 0;
-  for (let count = await readChunk(descriptor, current); count > 0 && size <= expectedSize; ) {
+  for (let count = await readChunk(descriptor, current); count > 0 && size <= expectedSize;) {
     const next = readChunk(descriptor, spare);
     hasher.update(current.subarray(0, count));
     size += count;

@@ -43,7 +43,7 @@ export async function checkRulesVote(rules: Rules, deps: RulesVoteDeps): Promise
   const { contractVersion } = deps;
   if (rules.version <= contractVersion) throw refusalError(`the ledger has version ${contractVersion} of the rules`);
   const versions: CheckedVersion[] = [];
-  for (let next = rules; ; ) {
+  for (let next = rules; ;) {
     const previousText = await deps.fetchPrevious(next);
     if (previousText === undefined && contractVersion === 0) return { previousText, versions };
     const previous = previousText === undefined ? undefined : parseRules(previousText);

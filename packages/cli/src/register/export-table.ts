@@ -36,7 +36,7 @@ export async function exportTable(register: string, options: RegisterExportOptio
   let missingCount = 0;
   try {
     const client = createRegisterDataClient(connection);
-    for (let cursor: string | undefined; ; ) {
+    for (let cursor: string | undefined; ;) {
       const page = await client.exportRecords(register, cursor).catch((error: unknown) => {
         // `skipDamaged` is sent only after a mismatch, since older notaries refuse the option.
         if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;

@@ -6,8 +6,7 @@ import { readPem } from "./cli-settings.ts";
 import { readPfx, readPfxPassword } from "./read-pfx.ts";
 
 export type CertificateFile =
-  | { readonly pem: string }
-  | { readonly pfx: string; readonly passwordFile: string | undefined };
+  { readonly pem: string } | { readonly pfx: string; readonly passwordFile: string | undefined };
 
 /** By "host:port". */
 const certificateByAddress = new Map<string, { readonly certificate: string; readonly name: string | undefined }>();

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { isAttestryError } from "@attestry/core";
 import { createVaultClient, type VaultClient, type VaultObject } from "@attestry/core/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
 import { randomContent, startVaultServer, type VaultServer } from "../../../server/test-kit/http/vault.ts";
 import { type CommandResult, run, temporaryHome } from "../../test-kit/program.ts";

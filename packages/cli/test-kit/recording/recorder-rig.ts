@@ -52,7 +52,7 @@ const neverNotified = new Int32Array(new SharedArrayBuffer(4));
 
 /** Resolves when no file is being read or written, and no promise is about to settle. */
 async function settle(): Promise<void> {
-  for (let quietTurns = 0; quietTurns < 4; ) {
+  for (let quietTurns = 0; quietTurns < 4;) {
     await new Promise(setImmediate);
     const isBusy = process.getActiveResourcesInfo().some((kind) => /Req/.test(kind));
     quietTurns = isBusy ? 0 : quietTurns + 1;

@@ -6,7 +6,7 @@ import type { RegisterClient } from "./register-client.ts";
 /** The numbers of the pending applications that identify one person or correct one import with this one, oldest first. */
 export async function listSet(client: RegisterClient, register: string, application: number): Promise<number[]> {
   const numbers: number[] = [];
-  for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined; ) {
+  for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined;) {
     const query = { with: application, before: cursor };
     const page: ApplicationPage = await withinRate(() => client.applications(register, query));
     numbers.push(...page.applications.map((item) => item.application));

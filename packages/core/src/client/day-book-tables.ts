@@ -13,7 +13,7 @@ export async function readDayBook(client: RegisterClient, register: string, quer
   const lines: DayBookLine[] = [...firstPage.lines];
   const { from, to }: DayBook = firstPage;
   let { incomplete } = firstPage;
-  for (let after = next; after !== undefined && !incomplete; ) {
+  for (let after = next; after !== undefined && !incomplete;) {
     const pageQuery = { from, to, after };
     const page = await withinRate(() => client.dayBook(register, pageQuery));
     lines.push(...page.lines);

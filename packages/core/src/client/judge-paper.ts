@@ -15,8 +15,7 @@ export interface PaperQuestion extends PaperAddress {
  * - `unknown`: the notary cannot be reached or may lack entries, or its proof or signer is not trusted
  */
 export type PaperAnswer =
-  | { readonly outcome: "issued"; readonly facts: PaperFacts }
-  | { readonly outcome: "not_issued" | "unknown" };
+  { readonly outcome: "issued"; readonly facts: PaperFacts } | { readonly outcome: "not_issued" | "unknown" };
 
 /** Says whether the notary issued an extract with these facts. `judgeContent` also says whether it is still current. */
 export async function judgePaper(

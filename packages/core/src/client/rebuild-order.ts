@@ -48,7 +48,7 @@ async function listApplicationNumbers(
 ): Promise<number[]> {
   const numbers: number[] = [];
   for (const record of records)
-    for (let before: number | undefined; numbers.length < maxApplications; ) {
+    for (let before: number | undefined; numbers.length < maxApplications;) {
       const { applications, next } = await client.applications(register, { record, ...(before && { before }) });
       numbers.push(...applications.map(({ application }) => application));
       if (next === undefined || applications.length === 0) break;

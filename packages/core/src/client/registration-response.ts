@@ -41,8 +41,7 @@ import { isErrorCode } from "./http.ts";
 
 /** The result for one statement: registered, or refused with its own error. */
 export type Registration =
-  | { readonly index: number; readonly isNew: boolean; readonly proof: Uint8Array }
-  | { readonly error: AttestryError };
+  { readonly index: number; readonly isNew: boolean; readonly proof: Uint8Array } | { readonly error: AttestryError };
 
 /** The keys of a log, as its notary publishes them. */
 export interface PublishedLogKeys {

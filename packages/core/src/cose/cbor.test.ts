@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decode as cborgDecode, encode as cborgEncode, rfc8949EncodeOptions } from "cborg";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../test-kit/runs.ts";
 import { isAttestryError } from "../errors.ts";
 import { type CborValue, decodeCbor, encodeCbor, Tagged } from "./cbor.ts";
@@ -27,8 +27,8 @@ const refuses = (hex: string, options = {}): void =>
     hex,
   );
 
-test("what is encoded decodes to the same value, and cborg agrees byte for byte", () => {
-  fc.assert(
+test("what is encoded decodes to the same value, and cborg agrees byte for byte", async () => {
+  await fc.assert(
     fc.property(anyValue, (value) => {
       const bytes = encodeCbor(value);
       assert.deepEqual(decodeCbor(bytes), value);
@@ -39,13 +39,13 @@ test("what is encoded decodes to the same value, and cborg agrees byte for byte"
   );
 });
 
-test("bytes that decode encode back to themselves; all other bytes are refused with one code", () => {
+test("bytes that decode encode back to themselves; all other bytes are refused with one code", async () => {
   const mutated = fc.tuple(anyValue, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([value, at, flip]) => {
     const bytes = encodeCbor(value);
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
     return bytes;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 64 })), (bytes) => {
       let value: CborValue;
       try {

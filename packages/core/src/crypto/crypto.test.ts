@@ -5,7 +5,7 @@ import { ed25519 } from "@noble/curves/ed25519.js";
 import { p256, p384 } from "@noble/curves/nist.js";
 import { bytesToNumberBE, bytesToNumberLE, numberToBytesBE, numberToBytesLE } from "@noble/curves/utils.js";
 import { sha512 } from "@noble/hashes/sha2.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../test-kit/runs.ts";
 import { concatBytes, decodeHex, encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
@@ -90,8 +90,8 @@ for (const [name, provider] of Object.entries(providers)) {
     assert.deepEqual(million.digest(), decodeHex(hex));
   });
 
-  test(`${name}: hashing in pieces gives what hashing at once gives`, () => {
-    fc.assert(
+  test(`${name}: hashing in pieces gives what hashing at once gives`, async () => {
+    await fc.assert(
       fc.property(fc.array(fc.uint8Array({ maxLength: 200 }), { maxLength: 20 }), (pieces) => {
         const state = provider.createSha256();
         for (const piece of pieces) state.update(piece);
@@ -124,7 +124,7 @@ for (const [name, provider] of Object.entries(providers)) {
         for (let i = 0; i < total; i++) assert.equal(await changed(i, 1 << (i % 8)), false, `byte ${i}`);
       const position = fc.nat({ max: total - 1 });
       const mask = fc.integer({ min: 1, max: 255 });
-      await fc.assert(fc.asyncProperty(position, mask, async (at, by) => assert.equal(await changed(at, by), false)));
+      await fc.assert(fc.property(position, mask, async (at, by) => assert.equal(await changed(at, by), false)));
     });
 
     test(`${name}: ${algorithm} answers false, and never throws, for a key or signature of the wrong length`, async () => {
@@ -151,14 +151,10 @@ for (const [name, provider] of Object.entries(providers)) {
     test(`${name}: ${algorithm} answers false, and never throws, for random keys and signatures`, async () => {
       const bytes = (length: number) => fc.uint8Array({ minLength: length, maxLength: length });
       await fc.assert(
-        fc.asyncProperty(
-          bytes(publicKeyLength[algorithm]),
-          bytes(signatureLength[algorithm]),
-          async (key, signature) => {
-            assert.equal(await provider.verifySignature({ algorithm, bytes: key }, data, signature), false);
-            assert.equal(await provider.verifySignature(keys[algorithm].key, data, signature), false);
-          },
-        ),
+        fc.property(bytes(publicKeyLength[algorithm]), bytes(signatureLength[algorithm]), async (key, signature) => {
+          assert.equal(await provider.verifySignature({ algorithm, bytes: key }, data, signature), false);
+          assert.equal(await provider.verifySignature(keys[algorithm].key, data, signature), false);
+        }),
         { numRuns: runs(30) },
       );
     });
@@ -174,7 +170,7 @@ test("the providers agree on signatures and keys that are right, nearly right, o
     change: fc.option(fc.record({ key: fc.boolean(), at: fc.nat(), mask: fc.integer({ min: 1, max: 255 }) })),
   });
   await fc.assert(
-    fc.asyncProperty(arbitrary, async ({ algorithm, message, otherKey, change }) => {
+    fc.property(arbitrary, async ({ algorithm, message, otherKey, change }) => {
       let signature = keys[algorithm].sign(message);
       let { bytes } = (otherKey ? others : keys)[algorithm].key;
       if (change?.key === true) bytes = flipped(bytes, change.at % bytes.length, change.mask);
@@ -359,7 +355,7 @@ test("EdDSA: keys of small order are refused, and vouch for nothing", async () =
   }
 });
 
-test("EdDSA: keys with y not below p, or with no point on the curve, are refused", () => {
+test("EdDSA: keys with y not below p, or with no point on the curve, are refused", async () => {
   for (let y = p25519; y < 2n ** 255n; y++) assert.equal(valid("EdDSA", numberToBytesLE(y, 32)), false, `y = ${y}`);
   const isPoint = (bytes: Uint8Array) => {
     try {
@@ -372,7 +368,7 @@ test("EdDSA: keys with y not below p, or with no point on the curve, are refused
     const bytes = numberToBytesLE(y, 32);
     assert.equal(valid("EdDSA", bytes), isPoint(bytes), `y = ${y}`);
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ minLength: 32, maxLength: 32 }), (bytes) => {
       assert.equal(valid("EdDSA", bytes), isPoint(bytes));
     }),
@@ -389,7 +385,7 @@ test("publicKey gives a copy of a good key, and otherwise throws MALFORMED_KEY",
     assert.deepEqual(parsed, key);
     assert.equal(await verifySignature(parsed, data, sign(data)), true);
     assert.equal(await verifySignature(parsed, data, sign(data).slice(1)), false);
-    fc.assert(
+    await fc.assert(
       fc.property(fc.uint8Array({ maxLength: 100 }), (garbage) => {
         try {
           assert.equal(publicKey(algorithm, garbage).bytes.length, publicKeyLength[algorithm]);

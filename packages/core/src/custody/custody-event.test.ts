@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeHex } from "../bytes.ts";
 import { decodeCbor, encodeCbor } from "../cose/cbor.ts";
 import { sha256 } from "../crypto/index.ts";
@@ -50,8 +50,8 @@ const event: fc.Arbitrary<CustodyEvent> = fc
 
 const isCorrupt = (error: unknown): boolean => isAttestryError(error) && error.code === "FATAL_CORRUPT";
 
-test("an event is read back as it was written, and is the same bytes again", () => {
-  fc.assert(
+test("an event is read back as it was written, and is the same bytes again", async () => {
+  await fc.assert(
     fc.property(event, (value) => {
       const bytes = encodeCustodyEvent(value);
       assert.deepEqual({ ...parseCustodyEvent(bytes) }, { ...value });
@@ -60,13 +60,13 @@ test("an event is read back as it was written, and is the same bytes again", () 
   );
 });
 
-test("each event has exactly one encoding; all other bytes are refused with one code", () => {
+test("each event has exactly one encoding; all other bytes are refused with one code", async () => {
   const mutated = fc.tuple(event, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([value, at, flip]) => {
     const bytes = encodeCustodyEvent(value);
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
     return bytes;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       let value: CustodyEvent;
       try {

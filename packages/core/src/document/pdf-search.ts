@@ -9,7 +9,7 @@ export function latin1TextAt(bytes: Uint8Array, start: number, end: number): str
 /** Yields each position at which the keyword starts, from the end of the file to its beginning. */
 export function* findBackwards(bytes: Uint8Array, keyword: string): Generator<number> {
   const keywordBytes = encodeUtf8(keyword);
-  for (let position = bytes.length; position > 0; ) {
+  for (let position = bytes.length; position > 0;) {
     position = bytes.lastIndexOf(keywordBytes[0] ?? 0, position - 1);
     if (
       position >= 0 &&

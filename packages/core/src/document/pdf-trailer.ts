@@ -99,7 +99,7 @@ function* tokensOf(text: string): Generator<{ token: string; from: number; to: n
     pattern.lastIndex = from;
     return pattern.test(text) ? pattern.lastIndex : from;
   };
-  for (let to = 0; ; ) {
+  for (let to = 0; ;) {
     const from = endOf(whitespacePattern, to);
     to = text[from] === "(" ? endOfString(text, from) : endOf(tokenPattern, from);
     if (to === from) return;

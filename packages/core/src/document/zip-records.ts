@@ -178,7 +178,7 @@ function parseSharedFields(zip: Uint8Array, flagsOffset: number, nameOffset: num
 /** §4.5.1. Some programs pad with zeros, which read as fields with the ID 0 and a rest of up to three bytes. */
 function parseExtraFields(extra: Uint8Array): Map<number, Uint8Array> {
   const fields = new Map<number, Uint8Array>();
-  for (let offset = 0; offset + 4 <= extra.length; ) {
+  for (let offset = 0; offset + 4 <= extra.length;) {
     const id = numberAt(extra, offset, 2);
     const value = bytesAt(extra, offset + 4, numberAt(extra, offset + 2, 2));
     if (id !== 0 && fields.has(id)) throw ambiguousArchiveError("a file's header repeats a field");

@@ -241,7 +241,7 @@ function matchRuns(
         : run.times;
     return hasRunAt(track, position, { ...run, times }, runShift, toleranceMs);
   };
-  for (let position = 0; position < track.times.length; ) {
+  for (let position = 0; position < track.times.length;) {
     const sameFingerprintRuns = runsByFingerprint.get(track.fingerprintAt(position)) ?? [];
     // Silence and still pictures give many identical runs. Of these, only the run that follows the previous match, or
     // the one that was recorded at this time, is accepted.

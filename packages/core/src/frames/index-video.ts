@@ -172,7 +172,7 @@ function findCutPoints(times: readonly number[]): CutPoint[] | undefined {
 function pictureRunStarts(track: HashedTrack, cuts: readonly CutPoint[], maxRunMs: number): number[] {
   const starts: number[] = [];
   const end = endTimeOf(track);
-  for (let cutIndex = 0; cutIndex < cuts.length; ) {
+  for (let cutIndex = 0; cutIndex < cuts.length;) {
     const { position, time } = cuts[cutIndex] as CutPoint;
     starts.push(position);
     let keyFrameCutIndex = 0;

@@ -104,7 +104,7 @@ export function placeRuns(track: HashedTrack, runs: readonly SignedRun[], layout
         return run.times.every((signedTime) => shiftAt(layout, signedTime - shift - maxOverlapMs) <= shift);
       });
   };
-  for (let position = 0; position < track.times.length; ) {
+  for (let position = 0; position < track.times.length;) {
     const time = track.times[position] as number;
     const earlyShift = shiftAt(layout, time - maxOverlapMs);
     const lateShift = shiftAt(layout, time + maxOverlapMs);

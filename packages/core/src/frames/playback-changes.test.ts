@@ -1,7 +1,7 @@
 /** What is verified is what a player shows: containers that play the signed frames differently. */
 import assert from "node:assert/strict";
 import { describe, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { byteChanges, withChanges } from "../../test-kit/byte-changes.ts";
 import { contentOf } from "../../test-kit/recording.ts";
 import { runs } from "../../test-kit/runs.ts";
@@ -70,7 +70,7 @@ describe("a clip", () => {
             ]
           : inside(/\0\0.\xbd..\x84/gs, 12, 14),
       );
-      const property = fc.asyncProperty(byteChanges(offsetsOutsideFrames(content)), async (changes) => {
+      const property = fc.property(byteChanges(offsetsOutsideFrames(content)), async (changes) => {
         const { isIntact } = await compare(proof, withChanges(content, changes));
         assert.ok(!isIntact || changes.every(([at]) => free.has(at)));
       });

@@ -69,7 +69,7 @@ function createRepacker(format: SoundFormat, timescale: number, signedFrames: Si
     let time = partialFrame?.time ?? packet.time;
     let usesPacketTime = false;
     const isHidden = packet.isHidden || partialFrame?.isHidden === true;
-    for (partialFrame = undefined; offset < bytes.length; ) {
+    for (partialFrame = undefined; offset < bytes.length;) {
       if (offset >= carriedBytes.length && !usesPacketTime) {
         time = packet.time;
         usesPacketTime = true;

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findDuplicateMember } from "./json.ts";
 
 test("a member that occurs twice in one object is found at any depth, however its name is written", () => {
@@ -17,13 +17,13 @@ test("a member that occurs twice in one object is found at any depth, however it
   assert.equal(findDuplicateMember('{"":1,"":2}'), "");
 });
 
-test("JSON.stringify never produces a duplicate member", () => {
+test("JSON.stringify never produces a duplicate member", async () => {
   const law = fc.property(fc.json(), (text) => {
     assert.equal(findDuplicateMember(text), undefined);
     assert.equal(findDuplicateMember(JSON.stringify(JSON.parse(text), undefined, 2)), undefined);
     assert.equal(findDuplicateMember(JSON.stringify({ text, again: { text }, list: [{ text }, { text }] })), undefined);
   });
-  fc.assert(law);
+  await fc.assert(law);
   assert.equal(findDuplicateMember(JSON.stringify("a".repeat(10_000_000))), undefined);
   assert.equal(findDuplicateMember(JSON.stringify('"\n'.repeat(1_000_000))), undefined);
 });

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testSigner } from "../../test-kit/log.ts";
 import { runs } from "../../test-kit/runs.ts";
 import { encodeUtf8, keyThumbprint, parseStatement, type StatementClaims, sha256, signStatement } from "../index.ts";
@@ -48,5 +48,5 @@ test("the root is the same whether entries are added together or one by one", as
     for (const [index, entry] of entries.entries()) addEntry(oneByOne, index, entry);
     assert.deepEqual(together.root(), oneByOne.root());
   });
-  fc.assert(property, { numRuns: runs(200) });
+  await fc.assert(property, { numRuns: runs(200) });
 });

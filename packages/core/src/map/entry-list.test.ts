@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../test-kit/runs.ts";
 import { concatBytes, encodeUtf8, sha256 } from "../index.ts";
 import { createEntryList } from "./entry-list.ts";
@@ -9,7 +9,7 @@ import { encodeUint48 } from "./map-keys.ts";
 const textOf = (number: number) => encodeUtf8(`statement ${number}`);
 const itemOf = (index: number, number: number) => concatBytes(encodeUint48(index), sha256(textOf(number)).slice(0, 10));
 
-test("a list has the first entry of each statement, and an append changes no bytes that were handed out", () => {
+test("a list has the first entry of each statement, and an append changes no bytes that were handed out", async () => {
   const numbers = fc.array(fc.nat(60), { maxLength: 100, size: "max" });
   const property = fc.property(fc.array(numbers, { maxLength: 3 }), (sessions) => {
     const itemsByNumber = new Map<number, Uint8Array>();
@@ -24,7 +24,7 @@ test("a list has the first entry of each statement, and an append changes no byt
     }
     for (const [actual, expected] of reads) assert.deepEqual(actual, expected);
   });
-  fc.assert(property, { numRuns: runs(50) });
+  await fc.assert(property, { numRuns: runs(50) });
 });
 
 test("tags that differ only in their last byte belong to different statements", () => {

@@ -69,7 +69,7 @@ export function parseEntriesAfter(list: Uint8Array | undefined, afterIndex: numb
 export function countEntriesBefore(list: Uint8Array | undefined, index: number): number {
   const items = list ?? noBytes;
   let low = 0;
-  for (let high = Math.floor(items.length / listItemLength); low < high; ) {
+  for (let high = Math.floor(items.length / listItemLength); low < high;) {
     const middle = Math.floor((low + high) / 2);
     if (parseUint48(items.subarray(middle * listItemLength)) < index) low = middle + 1;
     else high = middle;

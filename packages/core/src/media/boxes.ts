@@ -32,7 +32,7 @@ export function readBoxHeader(
 /** The complete child boxes of a box. */
 export function boxesIn(body: Uint8Array): Box[] {
   const boxes: Box[] = [];
-  for (let offset = 0; offset < body.length; ) {
+  for (let offset = 0; offset < body.length;) {
     const boxHead = readBoxHeader(body.subarray(offset));
     if (boxHead === undefined || boxHead.length === 0 || offset + boxHead.length > body.length) break;
     boxes.push({ type: boxHead.type, body: body.subarray(offset + boxHead.header, offset + boxHead.length) });

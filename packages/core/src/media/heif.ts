@@ -170,7 +170,7 @@ function parseHevcSettings(body: Uint8Array): { readonly bytes: Uint8Array; read
 }
 
 function* withStartCodes(data: Uint8Array, lengthSize: number): Generator<Uint8Array> {
-  for (let offset = 0; offset + lengthSize < data.length; ) {
+  for (let offset = 0; offset + lengthSize < data.length;) {
     const end = offset + lengthSize + readUintBE(data, offset, lengthSize);
     yield concatBytes(startCode, data.subarray(offset + lengthSize, end));
     offset = end;

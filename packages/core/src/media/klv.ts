@@ -26,7 +26,7 @@ export const klvFormat: PacketFormat = {
 
 /** A packet's tags and values, up to the first that does not fit into it. */
 export function* klvItemsOf(packet: Uint8Array): Generator<readonly [tag: number, value: DataView]> {
-  for (let offset = readLength(packet, universalKey.length)?.start ?? packet.length; offset < packet.length; ) {
+  for (let offset = readLength(packet, universalKey.length)?.start ?? packet.length; offset < packet.length;) {
     let tag = 0;
     do tag = tag * 128 + ((packet[offset] ?? 0) & 127);
     while ((packet[offset++] ?? 0) > 127);

@@ -36,13 +36,13 @@ export interface EbmlElement {
  * @throws UnreadableError after the last element that is whole
  */
 export async function* readElementBatches(read: ReadRange): AsyncGenerator<readonly EbmlElement[]> {
-  for (let [offset, readLength] = [0, readChunkBytes]; ; ) {
+  for (let [offset, readLength] = [0, readChunkBytes]; ;) {
     const bytes = await read(offset, offset + readLength, true);
     const elements: EbmlElement[] = [];
     let position = 0;
     const isLast = bytes.length < readLength;
     try {
-      for (readLength = readChunkBytes; position + (isLast ? 1 : 12) <= bytes.length; ) {
+      for (readLength = readChunkBytes; position + (isLast ? 1 : 12) <= bytes.length;) {
         const { id, headerLength, length } = readElementHeader(bytes, position);
         const end = position + headerLength + (id === elementIds.segment || id === elementIds.cluster ? 0 : length);
         if (end > bytes.length) {
@@ -90,7 +90,7 @@ export function readVarInt(bytes: Uint8Array, position: number): { readonly valu
 /** Each child's id and body. @throws UnreadableError */
 export function childrenOf(body: Uint8Array): [number, Uint8Array][] {
   const children: [number, Uint8Array][] = [];
-  for (let position = 0; position < body.length; ) {
+  for (let position = 0; position < body.length;) {
     const { id, headerLength, length } = readElementHeader(body, position);
     children.push([id, body.subarray(position + headerLength, position + headerLength + length)]);
     position += headerLength + length;

@@ -34,7 +34,7 @@ export function* readTableSamples(
   let time = 0;
   let syncIndex = 0;
   for (const chunk of chunksOf(sampleTables)) {
-    for (let [offset, remaining] = [chunk.offset, chunk.count]; remaining > 0; ) {
+    for (let [offset, remaining] = [chunk.offset, chunk.count]; remaining > 0;) {
       if (sampleIndex >= count) throw new UnreadableError();
       const sampleCount = pcm
         ? Math.min(remaining, pcm.samplesPerFrame - (sampleIndex % pcm.samplesPerFrame))

@@ -78,7 +78,7 @@ function walkLengths(sample: Uint8Array, lengthSize: number): { readonly units: 
 export function splitByStartCode(stream: Uint8Array): Uint8Array[] | undefined {
   const units: Uint8Array[] = [];
   let start = -1;
-  for (let offset = 2; offset < stream.length; ) {
+  for (let offset = 2; offset < stream.length;) {
     const byte = stream[offset] as number;
     if (byte === 0) offset += 1;
     else if (byte === 1 && stream[offset - 1] === 0 && stream[offset - 2] === 0) {

@@ -18,12 +18,12 @@ export interface LoggedPacket {
 
 /** Yields the whole packets, and the data between them. It ends where more bytes are needed. */
 export function* splitLoggedPackets(log: Uint8Array, { packetLength }: PacketFormat): Generator<LoggedPacket> {
-  for (let offset = 0; ; ) {
+  for (let offset = 0; ;) {
     const rest = log.subarray(offset);
     let length = packetLength(rest);
     if (length === undefined || length > rest.length) return;
     const isPacket = length > 0;
-    if (!isPacket) for (length = 1; packetLength(rest.subarray(length)) === 0; ) length += 1;
+    if (!isPacket) for (length = 1; packetLength(rest.subarray(length)) === 0;) length += 1;
     yield { bytes: rest.subarray(0, length), offset, isPacket };
     offset += length;
   }

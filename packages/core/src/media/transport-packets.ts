@@ -41,7 +41,7 @@ export function findPacketOffset(bytes: Uint8Array, from: number): number {
 
 /** The whole packets that have a payload. Other bytes between them are skipped. */
 export function* packetsIn(bytes: Uint8Array): Generator<TransportPacket> {
-  for (let offset = findPacketOffset(bytes, 0); offset + packetLength <= bytes.length; ) {
+  for (let offset = findPacketOffset(bytes, 0); offset + packetLength <= bytes.length;) {
     const packet = packetAt(bytes, offset);
     if (packet !== undefined) yield packet;
     offset =

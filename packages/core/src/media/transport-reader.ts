@@ -51,7 +51,7 @@ export function openTransport(read: ReadRange, stride: number): TransportVideo {
   async function* readBatches(interval: Interval | undefined): AsyncGenerator<readonly Frame[]> {
     const demuxer = createDemuxer(tracks, flaws);
     const prefixLength = stride - packetLength;
-    for (let [offset, isLast, isInSync] = [0, false, true]; !isLast; ) {
+    for (let [offset, isLast, isInSync] = [0, false, true]; !isLast;) {
       const bytes = await read(offset, offset + blockBytes, true);
       isLast = bytes.length < blockBytes;
       let position = 0;

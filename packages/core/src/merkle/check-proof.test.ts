@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { naiveLeaves, naiveTree } from "../../test-kit/naive-tree.ts";
 import { findSamples } from "../../test-kit/samples.ts";
 import { decodeBase64, encodeHex } from "../bytes.ts";
@@ -76,8 +76,8 @@ function flip(hashes: readonly Uint8Array[], [which, at, mask]: [number, number,
   return hashes.map((hash, i) => (i === which % hashes.length ? hash.map((b, j) => (j === at ? b ^ mask : b)) : hash));
 }
 
-test("an inclusion proof with any byte changed fails", () => {
-  fc.assert(
+test("an inclusion proof with any byte changed fails", async () => {
+  await fc.assert(
     fc.property(range, flipAt, ([index, size], where) => {
       const proof = inclusion(index, size);
       const [leafHash, root, ...path] = flip([proof.leafHash, proof.root, ...proof.path], where);
@@ -92,8 +92,8 @@ test("an inclusion proof with any byte changed fails", () => {
   );
 });
 
-test("a consistency proof with any byte changed fails", () => {
-  fc.assert(
+test("a consistency proof with any byte changed fails", async () => {
+  await fc.assert(
     fc.property(range, flipAt, ([smaller, size2], where) => {
       const proof = consistency(smaller + 1, size2);
       const [root1, root2, ...path] = flip([proof.root1, proof.root2, ...proof.path], where);
@@ -212,7 +212,7 @@ function refusal(act: () => void): AttestryError {
   return assert.fail("nothing was refused");
 }
 
-test("checking many proofs of one tree gives the same results as checking each alone, in any order", () => {
+test("checking many proofs of one tree gives the same results as checking each alone, in any order", async () => {
   const asked = fc.array(
     fc.record({
       index: fc.nat(),
@@ -222,7 +222,7 @@ test("checking many proofs of one tree gives the same results as checking each a
     }),
     { minLength: 1, maxLength: 40 },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.integer({ min: 1, max: 300 }), asked, (size, questions) => {
       const root = naive.root(0, size);
       const check = createInclusionChecker(size, root);

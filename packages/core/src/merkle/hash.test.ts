@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { emptyRoot, floorLog2, leafHash, nodeHash } from "./hash.ts";
 
 const sha256 = (...parts: Uint8Array[]) => createHash("sha256").update(Buffer.concat(parts)).digest("hex");
@@ -11,8 +11,8 @@ test("the root of an empty tree is the hash of the empty string", () => {
   assert.equal(emptyRoot.toHex(), "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855");
 });
 
-test("leaves and nodes are hashed with different prefixes, independently of earlier calls", () => {
-  fc.assert(
+test("leaves and nodes are hashed with different prefixes, independently of earlier calls", async () => {
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), hash(), hash(), (entry, left, right) => {
       assert.equal(leafHash(entry).toHex(), sha256(Buffer.of(0), entry));
       assert.equal(nodeHash(left, right).toHex(), sha256(Buffer.of(1), left, right));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { naiveLeaves, naiveTree } from "../../test-kit/naive-tree.ts";
 import { encodeHex } from "../bytes.ts";
 import { checkConsistency, checkInclusion } from "./check-proof.ts";
@@ -52,10 +52,10 @@ test("inclusion proofs equal the naive ones: every index of some sizes, and some
   }
 });
 
-test("consistency proofs equal the naive ones: all pairs of sizes to 64, and a sample to 600", () => {
+test("consistency proofs equal the naive ones: all pairs of sizes to 64, and a sample to 600", async () => {
   for (let size2 = 0; size2 <= 64; size2++) for (let size1 = 0; size1 <= size2; size1++) consistencyHolds(size1, size2);
   const sizes = fc.tuple(fc.nat(max), fc.nat(max)).map(([a, b]): [number, number] => (a <= b ? [a, b] : [b, a]));
-  fc.assert(
+  await fc.assert(
     fc.property(sizes, ([size1, size2]) => consistencyHolds(size1, size2)),
     { numRuns: 500 },
   );
@@ -71,7 +71,7 @@ test("proofs read no node that the tree does not have yet", () => {
   }
 });
 
-test("proofs work for trees larger than 2^32 leaves", () => {
+test("proofs work for trees larger than 2^32 leaves", async () => {
   const all = [emptyRoot]; // every leaf the same, so a node depends on its level alone
   for (let level = 1; level <= 53; level++) all.push(nodeHash(all.at(-1) as Uint8Array, all.at(-1) as Uint8Array));
   const read: ReadNode = (level, index) => {
@@ -79,7 +79,7 @@ test("proofs work for trees larger than 2^32 leaves", () => {
     return all[level] as Uint8Array;
   };
   const big = fc.maxSafeInteger().map(Math.abs);
-  fc.assert(
+  await fc.assert(
     fc.property(big, big, (a, b) => {
       const [size1, size2] = [Math.min(a, b), Math.max(a, b)];
       const [root1, root2] = [treeRoot(size1, read), treeRoot(size2, read)];
@@ -92,8 +92,8 @@ test("proofs work for trees larger than 2^32 leaves", () => {
   );
 });
 
-test("a frontier resumes from any size, and reports each subtree that a leaf completes", () => {
-  fc.assert(
+test("a frontier resumes from any size, and reports each subtree that a leaf completes", async () => {
+  await fc.assert(
     fc.property(fc.nat(max), fc.nat(40), (size, more) => {
       const end = Math.min(max, size + more);
       const frontier = createFrontier(size, frontierNodes(size, readAt(size)));

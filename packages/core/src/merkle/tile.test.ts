@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { naiveLeaves, naiveTree } from "../../test-kit/naive-tree.ts";
 import { findSamples } from "../../test-kit/samples.ts";
 import { concatBytes, encodeHex, encodeUtf8 } from "../bytes.ts";
@@ -43,9 +43,9 @@ test("tiles have the paths that tlog-tiles gives", () => {
   assert.deepEqual(parseTilePath("tile/entries/x001/067"), { kind: "entries", level: 0, index: 1067, width: 256 });
 });
 
-test("every tile address has one path, which parses back to that address", () => {
+test("every tile address has one path, which parses back to that address", async () => {
   const address = fc.tuple(fc.nat(63), fc.maxSafeInteger().map(Math.abs), fc.integer({ min: 1, max: 256 }));
-  fc.assert(
+  await fc.assert(
     fc.property(address, ([level, index, width]) => {
       assert.deepEqual(parseTilePath(tilePath(level, index, width)), { kind: "tile", level, index, width });
       assert.deepEqual(parseTilePath(entriesPath(index, width)), { kind: "entries", level: 0, index, width });
@@ -123,9 +123,9 @@ test("an address out of range has no path", () => {
   }
 });
 
-test("text that is not a tile path is always refused with the same error", () => {
+test("text that is not a tile path is always refused with the same error", async () => {
   const near = fc.string({ unit: fc.constantFrom(..."tile/entries0123456789x.p"), maxLength: 30 });
-  fc.assert(
+  await fc.assert(
     fc.property(
       fc.oneof(
         fc.string(),
@@ -162,9 +162,9 @@ test("a tree of 70,000 leaves has the tiles that tlog-tiles specifies, and no em
   assert.equal(tileWidth(63, 0, Number.MAX_SAFE_INTEGER), 0);
 });
 
-test("an entry bundle reads back as its entries, the empty and the longest ones too", () => {
+test("an entry bundle reads back as its entries, the empty and the longest ones too", async () => {
   const bundle = fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 1, maxLength: 256 });
-  fc.assert(
+  await fc.assert(
     fc.property(bundle, (list) =>
       assert.deepEqual(hex(parseEntryBundle(encodeEntryBundle(list), list.length)), hex(list)),
     ),
@@ -194,12 +194,12 @@ test("an entry bundle that is not exactly its width of entries is refused", () =
   assert.throws(() => encodeEntryBundle([new Uint8Array(0x10000)]), { code: "MALFORMED_TILE" });
 });
 
-test("any bytes either round-trip as an entry bundle or are refused", () => {
+test("any bytes either round-trip as an entry bundle or are refused", async () => {
   const bytes = fc.oneof(
     fc.uint8Array(),
     fc.array(fc.constantFrom(0, 0, 1, 2), { maxLength: 20 }).map((list) => Uint8Array.from(list)),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, fc.nat(12), (given, width) => {
       try {
         assert.deepEqual(encodeEntryBundle(parseEntryBundle(given, width)), Uint8Array.from(given));

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { findSamples } from "../../test-kit/samples.ts";
 import { encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import { leafHash } from "../merkle/hash.ts";
@@ -46,8 +46,8 @@ const checkpoints = fc.record(
   { noNullPrototype: true },
 );
 
-test("a checkpoint round-trips", () => {
-  fc.assert(
+test("a checkpoint round-trips", async () => {
+  await fc.assert(
     fc.property(checkpoints, (checkpoint) =>
       assert.deepEqual(parseCheckpoint(encodeCheckpoint(checkpoint)), checkpoint),
     ),
@@ -136,12 +136,12 @@ test("a checkpoint that could not be parsed again is not encoded", () => {
   }
 });
 
-test("any text either round-trips as a checkpoint or is refused", () => {
+test("any text either round-trips as a checkpoint or is refused", async () => {
   const good = `example.com/log\n5\n${root}\n`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))
     .map(([at, s]) => good.slice(0, at) + s + good.slice(at + 1));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), near), (text) => {
       try {
         assert.equal(encodeCheckpoint(parseCheckpoint(text)), text);

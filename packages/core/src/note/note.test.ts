@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { logSigner, postQuantumSigner, witnessSigner } from "../../test-kit/note.ts";
 import { decodeUtf8, encodeBase64, encodeHex, encodeUtf8 } from "../bytes.ts";
 import {
@@ -40,8 +40,8 @@ const notes = fc
     signatures: signatures.map(([name, keyId, signature]) => ({ name, keyId, signature })),
   }));
 
-test("a note round-trips as text and as bytes, including empty lines in its text", () => {
-  fc.assert(
+test("a note round-trips as text and as bytes, including empty lines in its text", async () => {
+  await fc.assert(
     fc.property(notes, (note) => {
       const encoded = encodeNote(note);
       assert.deepEqual(parseNote(encoded), note);
@@ -102,7 +102,7 @@ test("a known key's signature that does not match refuses the whole note", async
 test("any byte of text or signature changed fails", async () => {
   const note = await signNote(text, [log, witness]);
   await fc.assert(
-    fc.asyncProperty(fc.nat(), fc.constantFrom(0, 1), async (at, which) => {
+    fc.property(fc.nat(), fc.constantFrom(0, 1), async (at, which) => {
       const signatures = note.signatures.map((one, i) =>
         i === which ? { ...one, signature: flipped(one.signature, at) } : one,
       );
@@ -239,13 +239,13 @@ test("a note that could not be parsed again is neither signed nor encoded", asyn
   assert.throws(() => encodeNote({ text: "a\n", signatures: [] }), { code: "MALFORMED_NOTE" });
 });
 
-test("any text either round-trips as a note or is refused", () => {
+test("any text either round-trips as a note or is refused", async () => {
   const good = `text\n\n${line}`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))
     .map(([at, s]) => good.slice(0, at) + s + good.slice(at + 1));
   const soup = fc.string({ unit: fc.constantFrom("\n", "\n\n", "\u2014 ", "a ", "AAAAAAAA", "="), maxLength: 12 });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), near, soup), (note) => {
       try {
         assert.equal(encodeNote(parseNote(note)), note);

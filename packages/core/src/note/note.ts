@@ -91,7 +91,7 @@ export function parseSignatureLines(text: string): NoteSignature[] {
   if (!text.endsWith("\n")) throw malformedNote("The signatures do not end with a newline.");
   // `split` is avoided here and below, because it is slow on lines as long as ML-DSA signatures.
   const lines: string[] = [];
-  for (let offset = 0; offset < text.length && lines.length <= maxSignatures; ) {
+  for (let offset = 0; offset < text.length && lines.length <= maxSignatures;) {
     const end = text.indexOf("\n", offset);
     lines.push(text.slice(offset, end));
     offset = end + 1;

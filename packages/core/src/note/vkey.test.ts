@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { ed25519Signer, mlDsaSigner } from "../../test-kit/note.ts";
 import { encodeBase64, encodeHex } from "../bytes.ts";
 import { publicKey } from "../crypto/index.ts";
@@ -10,10 +10,10 @@ import { createVerifierKey, encodeVerifierKey, isKeyName, parseVerifierKey, type
 const ed = ed25519Signer(1).publicKey;
 const mlDsa = mlDsaSigner(1).publicKey;
 
-test("a verifier key round-trips, for every type and name", () => {
+test("a verifier key round-trips, for every type and name", async () => {
   const name = fc.string({ unit: "binary", minLength: 1, maxLength: 60 }).filter(isKeyName);
   const kind = fc.constantFrom([1, ed] as const, [4, ed] as const, [6, mlDsa] as const);
-  fc.assert(
+  await fc.assert(
     fc.property(name, kind, (name, [type, key]) => {
       const text = encodeVerifierKey(name, key, type);
       const parsed = parseVerifierKey(text);
@@ -109,11 +109,11 @@ test("an ML-DSA-44 key's name has at most 255 bytes, since its length is signed 
   assert.equal(createVerifierKey("é".repeat(128), ed, 1).name.length, 128);
 });
 
-test("any text either round-trips as a verifier key or is refused", () => {
+test("any text either round-trips as a verifier key or is refused", async () => {
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 3 }))
     .map(([at, s]) => good.slice(0, at) + s + good.slice(at + 1));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), near), (text) => {
       try {
         assert.equal(parseVerifierKey(text).text, text);

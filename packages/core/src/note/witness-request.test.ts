@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { logSigner } from "../../test-kit/note.ts";
 import { decodeUtf8, encodeBase64, encodeUtf8 } from "../bytes.ts";
 import { encodeNote, signNote } from "./note.ts";
@@ -11,8 +11,8 @@ const checkpoint = await signNote(`example.com/log\n5\n${root}\n`, [logSigner("e
 const note = encodeNote(checkpoint);
 const hashes = fc.array(fc.uint8Array({ minLength: 32, maxLength: 32 }), { maxLength: 63 });
 
-test("a request round-trips", () => {
-  fc.assert(
+test("a request round-trips", async () => {
+  await fc.assert(
     fc.property(fc.maxSafeInteger().map(Math.abs), hashes, (oldSize, path) => {
       const request = { oldSize, path, checkpoint };
       assert.deepEqual(parseAddCheckpoint(encodeAddCheckpoint(request)), request);
@@ -87,12 +87,12 @@ test("a request that a witness would refuse is not written", () => {
   }
 });
 
-test("any bytes either round-trip as a request or are refused", () => {
+test("any bytes either round-trip as a request or are refused", async () => {
   const good = `old 1\n${root}\n\n${note}`;
   const near = fc
     .tuple(fc.nat(good.length), fc.string({ maxLength: 2 }))
     .map(([at, s]) => good.slice(0, at) + s + good.slice(at + 1));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(fc.uint8Array(), near.map(encodeUtf8)), (body) => {
       try {
         assert.deepEqual(encodeAddCheckpoint(parseAddCheckpoint(body)), Uint8Array.from(body));

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { contentOf, noise, testRecording } from "../../test-kit/recording.ts";
 import { runs } from "../../test-kit/runs.ts";
 import { compareRecording, type SegmentsReport, sha256 } from "../index.ts";
@@ -80,7 +80,7 @@ test("segments of a few bytes are found again too", async () => {
 test("for any changed or removed bytes, exactly the affected segments are reported", async () => {
   const place = fc.tuple(fc.nat(10 * length - 1), fc.nat(2 * length));
   await fc.assert(
-    fc.asyncProperty(place, fc.boolean(), async ([at, many], isCut) => {
+    fc.property(place, fc.boolean(), async ([at, many], isCut) => {
       const end = Math.min(at + many + 1, whole.content.length);
       const changed = isCut ? new Uint8Array() : whole.content.subarray(at, end).map((byte) => byte ^ 1);
       const found = await boxRangesIn(whole.content.subarray(0, at), changed, whole.content.subarray(end));

@@ -100,7 +100,7 @@ async function readFragments(
 ): Promise<readonly TrackFragment[] | undefined> {
   const fragments: TrackFragment[] = [];
   const budget: WorkBudget = { remainingBytes: 4 * content.size };
-  for (let [offset, nextSegment] = [start, 0]; offset < content.size; ) {
+  for (let [offset, nextSegment] = [start, 0]; offset < content.size;) {
     const expected = segments[nextSegment];
     const segment = expected && (await isSegmentAt(expected, offset, content, budget)) ? expected : undefined;
     if (segment !== undefined) nextSegment += 1;
@@ -139,7 +139,7 @@ async function readSegmentFragments(
 ): Promise<FragmentRun | undefined> {
   const fragments: Fragment[] = [];
   const end = start + length;
-  for (let offset = start; offset < end; ) {
+  for (let offset = start; offset < end;) {
     const header = await readHeaderAt(content, offset);
     if (header === undefined || header.end > end) return undefined;
     if (header.type === "moof") {

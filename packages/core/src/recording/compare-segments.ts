@@ -201,7 +201,7 @@ function createSegmentSearch(segments: readonly SegmentMark[], content: Content)
     return segmentsByFingerprint.size === 0 ? [] : [createFingerprintScanner(content, window, segmentsByFingerprint)];
   });
   return async (from, next, budget) => {
-    for (let start = from; budget.remainingBytes > 0; ) {
+    for (let start = from; budget.remainingBytes > 0;) {
       const candidates = (await Promise.all(scanners.map((scan) => scan(start)))).flatMap(
         (candidate) => candidate ?? [],
       );

@@ -105,7 +105,7 @@ function checkEntry(kind: string, { stops, unless }: EntryRule, rules: Rules): v
 /** Every state must be reachable; an unreachable one indicates a mistake in the file. */
 function checkReachability({ states, steps }: Rules): void {
   const reached = new Set(["none"]);
-  for (let size = 0; size < reached.size; ) {
+  for (let size = 0; size < reached.size;) {
     size = reached.size;
     for (const { from, to, opens } of Object.values(steps)) {
       if (!from.some((state) => reached.has(state))) continue;

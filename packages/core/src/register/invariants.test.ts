@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyMove, type Played, playMoves } from "../../test-kit/register-generated.ts";
 import { nameOf } from "../../test-kit/register-people.ts";
 import { Stage } from "../../test-kit/register-stage.ts";
@@ -151,7 +151,7 @@ for (const engine of engines) {
   test(`${engine.name}: the invariants hold after every step of generated histories`, async () => {
     const answers = new Map<string, number>();
     await fc.assert(
-      fc.asyncProperty(fc.array(anyMove, { minLength: 8, maxLength: 24 }), (moves) =>
+      fc.property(fc.array(anyMove, { minLength: 8, maxLength: 24 }), (moves) =>
         playMoves(new Stage(engine), moves, (played) => {
           const { decision, event } = played;
           const answer = decision.decision === "register" ? event.step : decision.reason;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../test-kit/runs.ts";
 import { decodeHex, encodeHex } from "../bytes.ts";
 import { decodeCbor, encodeCbor } from "../cose/cbor.ts";
@@ -43,15 +43,15 @@ const step: fc.Arbitrary<Step> = fc.record({
 
 const isMalformed = (error: unknown): boolean => isAttestryError(error) && error.code === "MALFORMED_STEP";
 
-test("a step is read back as it was written", () => {
-  fc.assert(
+test("a step is read back as it was written", async () => {
+  await fc.assert(
     fc.property(step, (value) => assert.deepEqual(parseStep(encodeStep(value)), JSON.parse(JSON.stringify(value)))),
     { numRuns: runs(300) },
   );
 });
 
-test("a step's ledger commitment is at the start of its encoding", () => {
-  fc.assert(
+test("a step's ledger commitment is at the start of its encoding", async () => {
+  await fc.assert(
     fc.property(step, ledger, (value, ledger) => {
       const start = `aa625458583c${ledger.chainId.toString(16).padStart(16, "0")}${ledger.contract}${ledger.change}`;
       assert.ok(encodeHex(encodeStep({ ...value, ledger })).startsWith(start));
@@ -61,13 +61,13 @@ test("a step's ledger commitment is at the start of its encoding", () => {
   );
 });
 
-test("each step has exactly one encoding; all other bytes are refused with one code", () => {
+test("each step has exactly one encoding; all other bytes are refused with one code", async () => {
   const mutated = fc.tuple(step, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([value, at, flip]) => {
     const bytes = encodeStep(value);
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
     return bytes;
   });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       let value: Step;
       try {

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   addFractions,
   equalsOne,
@@ -16,8 +16,8 @@ const part: fc.Arbitrary<Share> = fc
   .tuple(fc.integer({ min: 1, max: 1_000_000 }), fc.integer({ min: 1, max: 1_000_000 }))
   .map(([a, b]) => toShare([BigInt(Math.min(a, b)), BigInt(Math.max(a, b))]));
 
-test("adding and then subtracting a share gives the original, in lowest terms", () => {
-  fc.assert(
+test("adding and then subtracting a share gives the original, in lowest terms", async () => {
+  await fc.assert(
     fc.property(part, part, (one, other) => {
       assert.ok(isShare(one));
       assert.deepEqual(

@@ -5,7 +5,7 @@ const secondsPerDay = 86_400;
 /** The same time of day, that number of working days after `time` (seconds of Unix time). */
 export function deadline(time: number, days: number, holidays: readonly string[]): number {
   let end = time;
-  for (let remainingDays = days; remainingDays > 0; ) {
+  for (let remainingDays = days; remainingDays > 0;) {
     end += secondsPerDay;
     if (isWorkingDay(end, holidays)) remainingDays--;
   }

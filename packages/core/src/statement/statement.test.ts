@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testLog, testSigner } from "../../test-kit/log.ts";
 import { runs } from "../../test-kit/runs.ts";
 import {
@@ -79,7 +79,7 @@ test("the signed claims are read back unchanged", async () => {
     { requiredKeys: ["issuer", "subject", "issuedAt", "digest"] },
   );
   await fc.assert(
-    fc.asyncProperty(anyClaims, async (given) => {
+    fc.property(anyClaims, async (given) => {
       const statement = parseStatement(await signStatement(given as StatementClaims, signer));
       const { issuer, subject, issuedAt, contentType, relation, after } = statement;
       const found = { issuer, subject, issuedAt, digest: statement.digest, contentType, relation, after };
@@ -311,7 +311,7 @@ test("every parser answers any bytes with a value or one of its own errors", asy
       for (const [at, value] of edits) bytes[at] = value;
       return bytes;
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(mutated, fc.uint8Array({ maxLength: 200 })), (bytes) => {
       for (const parse of [parseStatement, parseReceipt, parseProofFile, parseSign1]) {
         try {
@@ -325,7 +325,7 @@ test("every parser answers any bytes with a value or one of its own errors", asy
   );
 });
 
-test("receipts encoded together equal those encoded one by one", () => {
+test("receipts encoded together equal those encoded one by one", async () => {
   const number = fc.oneof(fc.maxSafeNat(), fc.nat(300), fc.constantFrom(23, 24, 255, 256, 65_535, 65_536, 2 ** 32));
   const entry = fc.record({
     index: number,
@@ -336,7 +336,7 @@ test("receipts encoded together equal those encoded one by one", () => {
     { checkpoint: bytes, receiptKey: fc.constant(signer.publicKey), anchors: fc.array(bytes) },
     { requiredKeys: [] },
   );
-  fc.assert(
+  await fc.assert(
     fc.property(number, fc.array(entry), bytes, beside, (size, entries, protectedBytes, evidence) => {
       const shared = { protectedBytes, signature: new Uint8Array(64), size, ...evidence };
       const encoder = receiptEncoder(shared);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { extension, type Issued, issue, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
 import { noOpenssl, opensslFolder } from "../../test-kit/openssl.ts";
 import { assertUnsupported, disableWebCrypto } from "../../test-kit/outcome.ts";
@@ -560,13 +560,13 @@ test("changing, removing or inserting any byte of a token, or truncating it, is 
       await refused(token.with(i, changed), `byte ${i} to ${changed}`);
   }
   const offset = fc.nat(token.length - 1);
-  const insertion = fc.asyncProperty(offset, fc.uint8Array({ minLength: 1, maxLength: 4 }), async (at, bytes) =>
+  const insertion = fc.property(offset, fc.uint8Array({ minLength: 1, maxLength: 4 }), async (at, bytes) =>
     refused(concatBytes(token.subarray(0, at), bytes, token.subarray(at)), `${bytes} at ${at}`),
   );
-  const deletion = fc.asyncProperty(offset, fc.nat(4), async (at, length) =>
+  const deletion = fc.property(offset, fc.nat(4), async (at, length) =>
     refused(concatBytes(token.subarray(0, at), token.subarray(at + length + 1)), `${length + 1} gone at ${at}`),
   );
-  const cut = fc.asyncProperty(offset, async (at) => refused(token.subarray(0, at), `cut at ${at}`));
+  const cut = fc.property(offset, async (at) => refused(token.subarray(0, at), `cut at ${at}`));
   await fc.assert(insertion, { numRuns: runs(300) });
   await fc.assert(deletion, { numRuns: runs(300) });
   await fc.assert(cut, { numRuns: runs(300) });
@@ -590,7 +590,7 @@ test("an extra element in any part of a token is refused", async () => {
 /** For each constructed element at any depth, yields a copy of the input with a NULL appended to that element. */
 function* withOneMore(elements: Uint8Array): Generator<Uint8Array> {
   const reader = new DerReader(elements);
-  for (let start = 0; !reader.atEnd; ) {
+  for (let start = 0; !reader.atEnd;) {
     const { tag, value, whole } = reader.element();
     const [before, behind] = [elements.subarray(0, start), elements.subarray(start + whole.length)];
     start += whole.length;
@@ -607,7 +607,7 @@ test("bytes that are not a token, and malformed roots, are each refused with the
       (error) => isFault(error, "malformed"),
     );
   });
-  fc.assert(law, { numRuns: runs(500) });
+  await fc.assert(law, { numRuns: runs(500) });
   await accepts({ infoRest: [derInteger(new Uint8Array(60_000).fill(1))] }, { askOpenssl: false });
   await refuses("malformed", { infoRest: [derInteger(new Uint8Array(65_000).fill(1))] }, { askOpenssl: false });
   const token = await makeToken({ authority });

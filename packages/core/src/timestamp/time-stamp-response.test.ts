@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { concatBytes } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
 import { DerReader } from "../x509/der.ts";
@@ -58,7 +58,7 @@ test("a refusal says which failure it is and gives the authority's message, with
   assert.equal(code(answer(status(derInteger(2), derBits(Uint8Array.of(0x40), 6)))), "POLICY_TIME_STAMP");
 });
 
-test("an answer that is neither a token nor a refusal is malformed", () => {
+test("an answer that is neither a token nor a refusal is malformed", async () => {
   const failure = derBits(Uint8Array.of(0x80), 7);
   const wrong = [
     new Uint8Array(),
@@ -74,7 +74,7 @@ test("an answer that is neither a token nor a refusal is malformed", () => {
     concatBytes(answer(status(derInteger(0)), token), Uint8Array.of(0)),
   ];
   for (const bytes of wrong) assert.equal(code(bytes), "MALFORMED_TIME_STAMP", Buffer.from(bytes).toString("hex"));
-  fc.assert(fc.property(fc.uint8Array(), (bytes) => code(bytes) === "MALFORMED_TIME_STAMP"));
+  await fc.assert(fc.property(fc.uint8Array(), (bytes) => code(bytes) === "MALFORMED_TIME_STAMP"));
 });
 
 test("a request with invalid parts is refused before it is sent", () => {
@@ -85,9 +85,9 @@ test("a request with invalid parts is refused before it is sent", () => {
     assert.throws(() => encodeTimeStampRequest({ imprint, policy }), refused, policy);
 });
 
-test("the strict DER reader reads back the values that the DER writer wrote", () => {
+test("the strict DER reader reads back the values that the DER writer wrote", async () => {
   const bytes = fc.uint8Array({ maxLength: 70_000, size: "max" });
-  fc.assert(
+  await fc.assert(
     fc.property(bytes, (value) => Buffer.compare(new DerReader(derElement(4, value)).element(4).value, value) === 0),
   );
   const number = fc.bigInt({ min: 0n, max: 2n ** 160n });
@@ -97,14 +97,14 @@ test("the strict DER reader reads back the values that the DER writer wrote", ()
     const read = new DerReader(derInteger(big)).unsigned();
     assert.equal(BigInt(`0x${read.toHex()}`), value);
   });
-  fc.assert(integer);
-  fc.assert(fc.property(fc.nat(), (value) => new DerReader(derInteger(value)).smallUnsigned() === value));
+  await fc.assert(integer);
+  await fc.assert(fc.property(fc.nat(), (value) => new DerReader(derInteger(value)).smallUnsigned() === value));
   const arcs = fc.array(fc.bigInt({ min: 0n, max: 2n ** 70n }), { minLength: 1, maxLength: 8 });
   const oid = fc.property(fc.nat(2), fc.nat(39), arcs, (first, second, rest) => {
     const text = [first, second, ...rest].join(".");
     assert.equal(new DerReader(derOid(text)).oid(), text);
   });
-  fc.assert(oid);
+  await fc.assert(oid);
 });
 
 test("sets are sorted, and times of certificates change their form in 2050", () => {

@@ -8,7 +8,7 @@ export function* readGpx(content: Uint8Array): Generator<TrackPoint> {
   for (const name of ["trkpt", "rtept", "wpt"]) {
     let count = 0;
     let beginsLine = true;
-    for (let offset = text.indexOf(`<${name}`); offset >= 0; ) {
+    for (let offset = text.indexOf(`<${name}`); offset >= 0;) {
       const next = text.indexOf(`<${name}`, offset + 1);
       const point = text.slice(offset, Math.min(next < 0 ? text.length : next, offset + 4096));
       const tag = point.slice(0, point.indexOf(">"));

@@ -14,7 +14,7 @@ const messageSchema = looseObject({ topic: v.string(), time: v.optional(v.unknow
 
 export function* readMqttMessages(content: Uint8Array): Generator<TrackPoint> {
   const decoder = new TextDecoder();
-  for (let offset = 0; offset < content.length; ) {
+  for (let offset = 0; offset < content.length;) {
     const next = content.indexOf(10, offset);
     const end = next < 0 ? content.length : next;
     const message = tryParseJson(decoder.decode(content.subarray(offset, end)), messageSchema);

@@ -55,7 +55,7 @@ export function* readTable(content: Uint8Array): Generator<TrackPoint> {
 
 function* splitLines(content: Uint8Array): Generator<Line, undefined> {
   const decoder = new TextDecoder();
-  for (let offset = 0; offset < content.length; ) {
+  for (let offset = 0; offset < content.length;) {
     const lineFeed = content.indexOf(10, offset);
     const end = lineFeed < 0 ? content.length : lineFeed;
     yield { offset, text: decoder.decode(content.subarray(offset, Math.min(end, offset + maxLineBytes))) };

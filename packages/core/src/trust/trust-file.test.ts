@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
 import {
   createVerifierKey,
@@ -113,8 +113,8 @@ test("a witness's key is refused if it also belongs to another witness or to a l
   assert.equal(trust.quorum, 1, "two keys of one witness are one witness");
 });
 
-test("any text is either parsed as a trust file or refused", () => {
-  fc.assert(
+test("any text is either parsed as a trust file or refused", async () => {
+  await fc.assert(
     fc.property(fc.oneof(fc.string(), fc.json()), (text) => {
       try {
         parseTrustFile(text);

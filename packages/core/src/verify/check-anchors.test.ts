@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { issue } from "../../test-kit/certificates.ts";
 import { sealHeader, testLedger, validatorKey } from "../../test-kit/ledger.ts";
 import { type TestLog, testLog, testSigner, testWitness } from "../../test-kit/log.ts";
@@ -349,7 +349,7 @@ test("changing any byte of an anchor or a time stamp never yields another time o
     fc.record({ of: fc.constant("token"), at: fc.nat(token.length - 1) }),
   );
   await fc.assert(
-    fc.asyncProperty(places, fc.integer({ min: 1, max: 255 }), async ({ of, at }, flip) => {
+    fc.property(places, fc.integer({ min: 1, max: 255 }), async ({ of, at }, flip) => {
       const change = (bytes: Uint8Array): Uint8Array => bytes.with(at, (bytes[at] ?? 0) ^ flip);
       const evidence = of === "anchor" ? { anchors: [change(encoded)] } : { timeStamps: [change(token)] };
       const report = await judge(withBeside(bare, evidence), { ledgers: [trusted], roots: [root.der] });

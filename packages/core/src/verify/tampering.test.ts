@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { issue } from "../../test-kit/certificates.ts";
 import { testLedger } from "../../test-kit/ledger.ts";
 import { testLog, testSigner, testWitness } from "../../test-kit/log.ts";
@@ -97,7 +97,7 @@ test("changing any one byte of a proof never gives verified or an earlier time, 
   };
   await check(kindAt, 1);
   for (let flip = 1; flip < 8; flip++) await check(versionAt, flip);
-  await fc.assert(fc.asyncProperty(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 }), check), {
+  await fc.assert(fc.property(fc.nat(proof.length - 1), fc.integer({ min: 1, max: 255 }), check), {
     numRuns: runs(1500),
   });
 });
@@ -116,7 +116,7 @@ test("changing any byte of a time stamp never lets the proof pass as if the stam
 test("garbage, and a proof truncated at any byte, are invalid and have an error code", async () => {
   const { proof, trust } = await notarised();
   await fc.assert(
-    fc.asyncProperty(
+    fc.property(
       fc.oneof(
         fc.uint8Array({ maxLength: 200 }),
         fc.nat(proof.length - 1).map((n) => proof.subarray(0, n)),

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { X509Certificate } from "node:crypto";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { issue, type KeyKind, KeyUsageFlags, noon, pem } from "../../test-kit/certificates.ts";
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
 import { isAttestryError } from "../errors.ts";
@@ -266,14 +266,14 @@ test("names are formatted according to RFC 4514", () => {
   assert.equal(one(hex("0500")).commonName, undefined);
 });
 
-test("openssl writes the same names", (t) => {
+test("openssl writes the same names", async (t) => {
   if (spawnSync("openssl", ["version"]).error !== undefined) return t.skip("no openssl here");
   const types = ["0603550403", "060355040a", "060355040b", "0603550406", "0603550407", "06092a864886f70d010901"];
   const text = fc
     .string({ minLength: 1, maxLength: 12, unit: fc.constantFrom(..."ab ,+\"\\<>;#=/'é漢") })
     .filter((text) => text !== "#"); // which openssl does not escape
   const names = fc.array(fc.record({ type: fc.constantFrom(...types), text }), { minLength: 1, maxLength: 5 });
-  fc.assert(
+  await fc.assert(
     fc.property(names, (list) => {
       const subject = sequence(...list.map(({ type, text }) => tlv(0x31, attribute(type, utf8(text)))));
       const der = build({ subject });
@@ -311,8 +311,8 @@ test("random bytes and truncated, extended or changed certificates give a certif
       assert.ok(isAttestryError(error) && error.code === "MALFORMED_CERTIFICATE", String(error));
     }
   };
-  fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), check), { numRuns: 2000 });
-  fc.assert(fc.property(edited, check), { numRuns: 8000 });
+  await fc.assert(fc.property(fc.uint8Array({ maxLength: 200 }), check), { numRuns: 2000 });
+  await fc.assert(fc.property(edited, check), { numRuns: 8000 });
   assert.ok(parsed > 1000, `only ${parsed} parsed`); // changed serial numbers, dates, signatures
 });
 

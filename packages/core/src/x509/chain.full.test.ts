@@ -4,7 +4,7 @@ import { mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   extendedKeyUsage,
   extension,
@@ -447,7 +447,7 @@ for (const kind of ["P-256", "Ed25519", "RSA 2048", "RSA-PSS with SHA-256"] as c
         mask: fc.integer({ min: 1, max: 255 }),
       }),
     );
-    await fc.assert(fc.asyncProperty(place, ({ which, position, mask }) => attempt(which, position, mask)));
+    await fc.assert(fc.property(place, ({ which, position, mask }) => attempt(which, position, mask)));
   });
 }
 

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pem } from "../../test-kit/certificates.ts";
 import { isAttestryError } from "../errors.ts";
 import { certificateThumbprint, parsePemCertificates } from "./pem.ts";
@@ -13,8 +13,8 @@ function refused(text: string): void {
   assert.throws(() => parsePemCertificates(text), { code: "MALFORMED_CERTIFICATE" }, text);
 }
 
-test("all certificates of a file are returned, in order", () => {
-  fc.assert(
+test("all certificates of a file are returned, in order", async () => {
+  await fc.assert(
     fc.property(fc.array(fc.uint8Array({ maxLength: 200 }), { minLength: 1, maxLength: 4 }), (certificates) => {
       assert.deepEqual(parsePemCertificates(pem(...certificates)), certificates);
     }),
@@ -49,12 +49,12 @@ test("a file that does not consist of whole certificates is refused", () => {
   refused(pem(one).replace("MAEC", "MAED="));
 });
 
-test("any text gives certificates or MALFORMED_CERTIFICATE", () => {
+test("any text gives certificates or MALFORMED_CERTIFICATE", async () => {
   const piece = fc.oneof(
     fc.constantFrom("-----BEGIN CERTIFICATE-----", "-----END CERTIFICATE-----", "\n", "\r", "MAEC", "-----"),
     fc.string({ maxLength: 5 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(piece, { maxLength: 12 }), (pieces) => {
       try {
         assert.ok(parsePemCertificates(pieces.join("")).length > 0);

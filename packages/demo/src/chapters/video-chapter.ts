@@ -45,7 +45,7 @@ export const videoChapter: Chapter<VideoView> = {
 /** The offset of each `moof` box (ISO 14496-12 §8.8.4). */
 function findFragmentOffsets(bytes: Uint8Array): number[] {
   const starts: number[] = [];
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const box = readBoxHeader(bytes.subarray(offset));
     if (box === undefined || box.length === 0) break;
     if (box.type === "moof") starts.push(offset);

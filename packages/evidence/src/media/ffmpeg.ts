@@ -171,7 +171,7 @@ export async function* toBlocks(bytes: AsyncIterable<Uint8Array>, length: number
   let block = new Uint8Array(length);
   let filledBytes = 0;
   for await (const chunk of bytes) {
-    for (let offset = 0; offset < chunk.length; ) {
+    for (let offset = 0; offset < chunk.length;) {
       const piece = chunk.subarray(offset, offset + length - filledBytes);
       block.set(piece, filledBytes);
       offset += piece.length;

@@ -86,7 +86,7 @@ function clearTransparentPixels(pixels: Uint8Array, { width, height }: Canvas): 
 
 function exifOfJpeg(file: Buffer): Buffer | undefined {
   const startOfScan = 0xda;
-  for (let offset = 2; offset + 4 <= file.length && file[offset + 1] !== startOfScan; ) {
+  for (let offset = 2; offset + 4 <= file.length && file[offset + 1] !== startOfScan;) {
     if (file[offset] !== 0xff || file[offset + 1] === 0xff || file[offset + 1] === 0) {
       offset += 1; // fill bytes, or others that decoders skip
       continue;

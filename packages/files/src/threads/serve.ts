@@ -12,8 +12,7 @@ export interface ThreadFailure {
 }
 
 export type MessageFromThread<Result> =
-  | "ready"
-  | ({ readonly id: number } & ({ readonly answer: Result } | { readonly progress: number } | ThreadFailure));
+  "ready" | ({ readonly id: number } & ({ readonly answer: Result } | { readonly progress: number } | ThreadFailure));
 
 export interface TaskReply {
   /** Transfers a buffer of the result instead of copying it. */

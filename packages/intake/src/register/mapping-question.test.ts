@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeCell } from "@attestry/core/internal/cell";
 import { encodeStep, isNameField, parseStep } from "@attestry/core/register";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { plan } from "../../test-kit/tables.ts";
 import { readTable } from "../table/read-table.ts";
@@ -99,7 +99,7 @@ test("whatever the heads are, the proposal is a valid mapping, keeps each value,
     fc.string({ minLength: 1, maxLength: 3 }).map((end) => long + end),
     fc.constantFrom("__proto__", "constructor", "(party)", "a\nb", "a b", "\u200b", "😀".repeat(40), "Note", "note"),
   );
-  const property = fc.asyncProperty(fc.array(head, { maxLength: 6 }), fc.boolean(), async (heads, hasHolders) => {
+  const property = fc.property(fc.array(head, { maxLength: 6 }), fc.boolean(), async (heads, hasHolders) => {
     const cells = heads.map((_, at) => `v${at}`);
     const text = `number,Owner,${heads.map(encodeCell).join()}\n1,Al Ash,${cells.join()}`;
     const mapping = proposalFor(text, hasHolders, "1");

@@ -80,7 +80,7 @@ function findFeatureBoundaries(text: string): number[] {
     if (charCode === quote) {
       featuresStartPattern.lastIndex = offset;
       if (depth === 1 && featuresStartPattern.test(text)) boundaries.push(featuresStartPattern.lastIndex - 1);
-      for (offset++; offset < text.length && text.charCodeAt(offset) !== quote; )
+      for (offset++; offset < text.length && text.charCodeAt(offset) !== quote;)
         offset += text.charCodeAt(offset) === backslash ? 2 : 1;
     } else if (charCode === openingBrace || charCode === openingBracket) depth++;
     else if (charCode === closingBrace || charCode === closingBracket) {

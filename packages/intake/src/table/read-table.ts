@@ -106,7 +106,7 @@ function decodeTableText(bytes: Uint8Array, encoding: string | undefined): { enc
 
 /** The byte range of the first line that is not valid UTF-8. */
 function findInvalidUtf8Line(bytes: Uint8Array): [from: number, to: number] {
-  for (let from = 0; ; ) {
+  for (let from = 0; ;) {
     const end = bytes.indexOf(0x0a, from);
     const to = end < 0 ? bytes.length : end;
     const text = new TextDecoder().decode(bytes.subarray(from, to));

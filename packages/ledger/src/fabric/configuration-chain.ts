@@ -41,7 +41,7 @@ async function readAllConfigurations(
   lastConfigNumber: number,
 ): Promise<FabricBlock[]> {
   const blocks: FabricBlock[] = [];
-  for (let number = lastConfigNumber; ; ) {
+  for (let number = lastConfigNumber; ;) {
     blocks.unshift(await channel.readBlock(number));
     if (number === firstConfigNumber) return blocks;
     // A configuration block's "last configuration" is itself, so the previous one is found through the block before it.
@@ -57,7 +57,7 @@ const stripSignatures = (block: FabricBlock): FabricBlock => ({ ...block, metada
 
 async function shortenChain(configurations: readonly FabricBlock[]): Promise<FabricBlock[]> {
   const chain = configurations.slice(0, 1).map(stripSignatures);
-  for (let rest = configurations; rest.length > 1; ) {
+  for (let rest = configurations; rest.length > 1;) {
     const next = await findFurthestReachable(rest);
     chain.push(next);
     rest = rest.filter(({ number }) => number >= next.number);

@@ -48,7 +48,7 @@ test("a search for frequent keys without a common entry stops at its work limit"
 
 test("a search that continues after that limit misses nothing", async () => {
   const pages: number[][] = [];
-  for (let to = size; to > 0; ) {
+  for (let to = size; to > 0;) {
     const { found, before } = await search(
       [
         [3, 0],

@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { leafHash, parseStatement, type Relation, type StatementClaims } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { createIssuer, randomDigest } from "../../../server/test-kit/notary.ts";
 import { createNotary } from "../notary/create-notary.ts";
@@ -102,7 +102,7 @@ test("the pages of any query equal a full scan, newest first", async () => {
     },
     { requiredKeys: [] },
   );
-  const property = fc.asyncProperty(query, fc.integer({ min: 1, max: 500 }), async (asked, limit) => {
+  const property = fc.property(query, fc.integer({ min: 1, max: 500 }), async (asked, limit) => {
     assert.deepEqual(await findAll({ ...asked, limit }), expected(asked));
   });
   await fc.assert(property, { numRuns: runs(150) });

@@ -13,7 +13,7 @@ import {
   tileReader,
   treeRoot,
 } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { createLogReader, type TileSource } from "./log-reader.ts";
 import { readProvedTile } from "./proved-tiles.ts";
@@ -75,7 +75,7 @@ test("proofs work across tile boundaries of every level", async () => {
   const edges = fc.constantFrom(1, 255, 256, 257, 511, 512, 65_535, 65_536, 65_537, 65_792, 65_793, size());
   const sizes = fc.oneof(edges, fc.integer({ min: 1, max: size() }));
   await fc.assert(
-    fc.asyncProperty(sizes, sizes, fc.nat(), async (size1, size2, nth) => {
+    fc.property(sizes, sizes, fc.nat(), async (size1, size2, nth) => {
       const [small, large] = [Math.min(size1, size2), Math.max(size1, size2)];
       const index = Math.min(nth % large, large - 1);
       const [root1, root2] = [treeRoot(small, read), treeRoot(large, read)];

@@ -26,7 +26,7 @@ export async function listSuccessions(
   const { subject, contentType } = successionKind;
   const successions = [];
   for (const issuer of ownKeyNames)
-    for (let cursor: number | undefined = size; cursor !== undefined; ) {
+    for (let cursor: number | undefined = size; cursor !== undefined;) {
       const { entries, next } = await findEntries(store, cursor, { subject, issuer, limit: 100 });
       for (const { index, statement } of entries)
         if (statement.contentType === contentType) successions.push({ index, digest: statement.digest });

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { encodeHex } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { checkWholeLog } from "../../test-kit/log/check-whole-log.ts";
 import { createFaultyStore, type Fault, type Step } from "../../test-kit/log/faulty-store.ts";
@@ -364,7 +364,7 @@ test("under random failures every answer is correct and every entry is stored on
     faults: fc.array(fault, { maxLength: 3 }),
   });
   await fc.assert(
-    fc.asyncProperty(fc.array(submission, { minLength: 1, maxLength: 8 }), async (submissions) => {
+    fc.property(fc.array(submission, { minLength: 1, maxLength: 8 }), async (submissions) => {
       const inner = openSqliteStore({ folder: temporaryFolder(t), origin });
       const store = createFaultyStore(inner);
       const sequencer = await openSequencer(store, { maxBatchSize: 25 });

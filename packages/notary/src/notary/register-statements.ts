@@ -10,8 +10,7 @@ import type { WitnessClient } from "./witness/witness-client.ts";
 
 /** The result for one statement of a request. */
 export type RegistrationOutcome =
-  | { readonly index: number; readonly leafHash: Uint8Array; readonly isNew: boolean }
-  | { readonly error: unknown };
+  { readonly index: number; readonly leafHash: Uint8Array; readonly isNew: boolean } | { readonly error: unknown };
 
 export interface RegistrationResult {
   /** The outcomes, in the order of the statements. */

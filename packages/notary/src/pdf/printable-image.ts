@@ -30,7 +30,7 @@ export function toPrintableImage(doc: PDFKit.PDFDocument, bytes: Uint8Array): Bu
 function validPngOf(bytes: Uint8Array): Buffer | undefined {
   const png = Buffer.from(bytes);
   if (png.toString("latin1", 0, 4) !== "\x89PNG") return undefined;
-  for (let offset = 8; offset + 12 <= png.length; ) {
+  for (let offset = 8; offset + 12 <= png.length;) {
     const end = offset + 8 + png.readUInt32BE(offset);
     if (end + 4 > png.length || crc32(png.subarray(offset + 4, end)) !== png.readUInt32BE(end)) return undefined;
     if (png.toString("latin1", offset + 4, offset + 8) === "IEND") return png;

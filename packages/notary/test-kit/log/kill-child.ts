@@ -42,7 +42,7 @@ const sequencer = await openSequencer(tellSteps(store), {
  * Submits new entries, and now and then one that this process has submitted before. Ends by itself if it is not killed.
  */
 async function submitUntilKilled(submitter: number): Promise<void> {
-  for (let made = 0; made < 5000; ) {
+  for (let made = 0; made < 5000;) {
     const width = 1 + Math.floor(Math.random() * 12);
     const names = Array.from({ length: width }, () => {
       const isRepeated = made > 0 && Math.random() < 0.1;

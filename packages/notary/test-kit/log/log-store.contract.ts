@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { AdmittedEntry, Batch, CurrentHead, LogStore } from "../../src/log/store/log-store.ts";
 import { entriesPerRun } from "../../src/log/store/log-store.ts";
 import { growTree, loadTree } from "../../src/log/tree-edge.ts";
@@ -162,7 +162,7 @@ export function testLogStore(
     const order = fc.constantFrom("ascending" as const, "descending" as const);
     const topic = fc.constantFrom(...topics, "none");
     await fc.assert(
-      fc.asyncProperty(
+      fc.property(
         topic,
         bound,
         bound,

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { type ByteRange, parseRange } from "./range.ts";
 
 test("one range of bytes, as RFC 9110 §14.1.2 and §14.2 read it", () => {
@@ -33,13 +33,13 @@ test("an empty object has no range", () => {
   for (const header of ["bytes=0-", "bytes=0-0", "bytes=-1"]) assert.equal(parseRange(header, 0), "unsatisfiable");
 });
 
-test("a range never exceeds the content", () => {
+test("a range never exceeds the content", async () => {
   const part = fc.oneof(fc.nat({ max: 300 }).map(String), fc.constantFrom("", " ", "-", "00", "999999999999999"));
   const header = fc.oneof(
     fc.tuple(part, part).map(([first, last]) => `bytes=${first}-${last}`),
     fc.string({ maxLength: 30 }),
   );
-  fc.assert(
+  await fc.assert(
     fc.property(header, fc.nat({ max: 250 }), (text, size) => {
       const range = parseRange(text, size);
       if (range === undefined || range === "unsatisfiable") return;

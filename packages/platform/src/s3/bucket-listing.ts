@@ -50,7 +50,7 @@ export function createBucketListing(requests: S3Client, keyPrefix: string): Buck
       ...commonQuery(prefix, options),
       "start-after": options.after && keyPrefix + options.after,
     };
-    for (let cursor: S3Query | undefined = {}; cursor !== undefined; ) {
+    for (let cursor: S3Query | undefined = {}; cursor !== undefined;) {
       const response = await requests.send({
         method: "GET",
         query: { ...baseQuery, ...cursor },
@@ -64,7 +64,7 @@ export function createBucketListing(requests: S3Client, keyPrefix: string): Buck
   async function* versions(prefix: string, options: BucketListOptions = {}): AsyncGenerator<ListedObject> {
     const baseQuery = { versions: "", ...commonQuery(prefix, options) };
     const firstCursor = { "key-marker": options.after && keyPrefix + options.after };
-    for (let cursor: S3Query | undefined = firstCursor; cursor !== undefined; ) {
+    for (let cursor: S3Query | undefined = firstCursor; cursor !== undefined;) {
       const response = await requests.send({
         method: "GET",
         query: { ...baseQuery, ...cursor },

@@ -265,15 +265,7 @@ const exceptionalStartSettings: SettingGroup = {
 };
 
 type GroupName =
-  | "office"
-  | "backups"
-  | "serving"
-  | "clients"
-  | "witnesses"
-  | "anchoring"
-  | "storage"
-  | "pdf"
-  | "exceptions";
+  "office" | "backups" | "serving" | "clients" | "witnesses" | "anchoring" | "storage" | "pdf" | "exceptions";
 
 export const settingGroups: Readonly<Record<GroupName, SettingGroup>> = {
   office: officeSettings,

@@ -6,16 +6,7 @@ import { createRequire } from "node:module";
 import { AttestryError } from "@attestry/core";
 
 export type AddOnName =
-  | "access"
-  | "aws"
-  | "azure"
-  | "fabric"
-  | "fonts"
-  | "hsm"
-  | "mqtt"
-  | "mysql"
-  | "postgres"
-  | "windows";
+  "access" | "aws" | "azure" | "fabric" | "fonts" | "hsm" | "mqtt" | "mysql" | "postgres" | "windows";
 
 export interface AddOn {
   /** The folder with its manifest and lock file, and its `node_modules` once it is installed. */

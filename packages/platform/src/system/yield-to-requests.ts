@@ -61,7 +61,7 @@ export function createRequestGate({ nowMs, passTurn }: GateClock): RequestGate {
   }
 
   async function resumeWaiters(): Promise<void> {
-    for (let isWaiting = false; waiters.length > 0; ) {
+    for (let isWaiting = false; waiters.length > 0;) {
       await passTurn(isWaiting);
       const position: number = mustWait(isWaiting) ? waiters.findIndex(({ isAwaited }) => isAwaited()) : 0;
       isWaiting = position < 0;

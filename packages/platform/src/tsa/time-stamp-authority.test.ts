@@ -17,7 +17,7 @@ import {
   parseTimeStampResponse,
   parseTimeStampToken,
 } from "@attestry/core/timestamp";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { pem } from "../../../core/test-kit/certificates.ts";
 import { noOpenssl, opensslFolder } from "../../../core/test-kit/openssl.ts";
 import { runs } from "../../../core/test-kit/runs.ts";
@@ -150,7 +150,7 @@ test("every request gets a valid answer", async () => {
   const { authority, certificates } = await testAuthority();
   const whole = encodeTimeStampRequest({ imprint, nonce: Uint8Array.of(1, 2, 3), policy: "1.2.3.4" });
   const changed = fc.tuple(fc.nat(whole.length - 1), fc.nat(255)).map(([at, value]) => whole.with(at, value));
-  const law = fc.asyncProperty(fc.oneof(fc.uint8Array(), changed), async (bytes) => {
+  const law = fc.property(fc.oneof(fc.uint8Array(), changed), async (bytes) => {
     const answer = await authority.respond(bytes);
     if ((await failureOf(answer)) !== undefined) return;
     const { token } = parseTimeStampResponse(answer);

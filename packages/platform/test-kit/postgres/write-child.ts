@@ -26,7 +26,7 @@ const sequencer = await openSequencer(store, {
 
 /** Submits new entries, and now and then one that the other processes may submit too. */
 async function submitUntilEnd(submitter: number): Promise<void> {
-  for (let made = 0; !isEnding; ) {
+  for (let made = 0; !isEnding;) {
     const width = 1 + Math.floor(Math.random() * 12);
     const names = Array.from({ length: width }, () => {
       made += 1;

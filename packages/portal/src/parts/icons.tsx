@@ -2,17 +2,7 @@
 import type { ComponentChildren, VNode } from "preact";
 
 export type IconName =
-  | "check"
-  | "cross"
-  | "question"
-  | "warning"
-  | "info"
-  | "replaced"
-  | "file"
-  | "chevron"
-  | "seal"
-  | "dash"
-  | "lock";
+  "check" | "cross" | "question" | "warning" | "info" | "replaced" | "file" | "chevron" | "seal" | "dash" | "lock";
 
 /** Each is 24 by 24, in the colour of the surrounding text. */
 const shapes: Readonly<Record<IconName, VNode>> = {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import type { IndexLine } from "@attestry/core/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
@@ -31,8 +31,8 @@ async function openOffice(t: TestContext) {
 test("whatever a search finds for a person's whole name, an alert for that name reports", async (t) => {
   const { registers, letters, record, search } = await openOffice(t);
   const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 1);
-  const followed = ["Jane Alexandra Doe", ...fc.sample(personArbitrary, { seed, numRuns: 8 })];
-  const others = fc.sample(personArbitrary, { seed: seed + 1, numRuns: 3 * Math.max(8, runs(40)) });
+  const followed = ["Jane Alexandra Doe", ...(await fc.sample(personArbitrary, { seed, numRuns: 8 }))];
+  const others = await fc.sample(personArbitrary, { seed: seed + 1, numRuns: 3 * Math.max(8, runs(40)) });
   const recorded = ["DOE, JANE A", ...followed, ...others];
   for (const [index, name] of followed.entries()) {
     await registers.mailAlerts.request(

@@ -52,7 +52,7 @@ export function createQueueCheck(context: RegisterContext, store: RegisterStore,
    * since it goes through all application numbers.
    */
   async function markRecentAsChanged(register: string): Promise<void> {
-    for (let before: number | undefined; ; ) {
+    for (let before: number | undefined; ;) {
       const page = await listNews(store, register, { before }, pageSize);
       const recent = page.filter(({ time }) => time > now() - alertCheckWindowSeconds);
       for (const { application } of recent) markAsChanged(register, application);

@@ -71,7 +71,7 @@ export function createRangeCheck(store: RegisterStore): CheckRange {
   return async ({ register, after, to }) => {
     const findings: AuditFinding[] = [];
     let recordCount = 0;
-    for (let cursor = after; ; ) {
+    for (let cursor = after; ;) {
       const scanned = await scanRecords(store, register, cursor, recordsPerRange);
       // The end of the range is found with ===, not <, since the database may sort differently from JavaScript.
       const endIndex = scanned.findIndex(({ record }) => record === to);

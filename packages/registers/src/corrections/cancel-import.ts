@@ -46,7 +46,7 @@ async function listImported(
   const members: SetMember[] = [];
   let visibleCount = 0;
 
-  for (let cursor: string | undefined = after; cursor !== undefined; ) {
+  for (let cursor: string | undefined = after; cursor !== undefined;) {
     const page = await context.reader.scanRecords(view.rules.register, cursor, pageSize());
     await Promise.all(page.damagedNumbers.map(view.readRecord)); // throws, rather than leave a record out
     for (const { number } of page.records) {

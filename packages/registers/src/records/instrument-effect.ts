@@ -20,8 +20,7 @@ export interface IndexedInstrument {
 }
 
 export type InstrumentEffect =
-  | { readonly state: "continues" | "unclear" }
-  | { readonly state: "released"; readonly release: string };
+  { readonly state: "continues" | "unclear" } | { readonly state: "released"; readonly release: string };
 
 const releaseKind = "release";
 const assignmentKind = "assignment";

@@ -141,7 +141,7 @@ async function* readPages(
   register: string,
   filter: ApplicationFilter,
 ): AsyncGenerator<readonly RegisterApplication[]> {
-  for (let { before } = filter; ; ) {
+  for (let { before } = filter; ;) {
     const { knownItems: page } = await reader.listApplications(register, { ...filter, before }, pageSize());
     yield page;
     if (page.length < pageSize()) return;
@@ -204,7 +204,7 @@ export async function listNews(
 ): Promise<Shown<RegisterNews>[]> {
   if (view.viewer.parties.length === 0 || query.record === undefined) checkSeesAllNews(view);
   const results: Shown<RegisterNews>[] = [];
-  for (let { before } = query; ; ) {
+  for (let { before } = query; ;) {
     const { knownItems: page } = await reader.listNews(view.rules.register, { ...query, before }, maxNewsItems());
     const news = await mapSkippingDamaged(page, (item) => view.showNews(item, baseUrl), query.record);
     results.push(...news.filter((item) => item !== undefined));

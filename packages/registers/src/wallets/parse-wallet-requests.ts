@@ -1,9 +1,8 @@
 /** Reads a wallet's requests with the libraries of the OpenWallet Foundation. It is loaded with the first request. */
-import { decodeBase64Url, encodeUtf8, isAttestryError, type PublicKey, verifySignature } from "@attestry/core";
+import { decodeBase64Url, isAttestryError, type PublicKey, verifySignature } from "@attestry/core";
 import { keyOfJwk } from "@attestry/core/credential";
 import {
   type CallbackContext,
-  type Jwk,
   Oauth2AuthorizationServer,
   Oauth2ServerErrorResponseError,
   setGlobalConfig,
@@ -20,18 +19,16 @@ import { preAuthorizedGrant } from "./wallet-metadata.ts";
 
 setGlobalConfig({ allowInsecureUrls: true }); // for a trial on this machine; the libraries fetch nothing here
 
-const verifyJwt: CallbackContext["verifyJwt"] = async (signer, { compact }) => {
+const verifyJws: CallbackContext["verifyJws"] = async (signer, { signingInputBytes, signature }) => {
   if (signer.method !== "jwk") return { verified: false };
   const key = keyOfJwk(signer.publicJwk);
-  const lastDotIndex = compact.lastIndexOf(".");
-  const signature = decodeBase64Url(compact.slice(lastDotIndex + 1));
   const isSigned =
-    signer.alg === key.algorithm && (await verifySignature(key, encodeUtf8(compact.slice(0, lastDotIndex)), signature));
-  return isSigned ? { verified: true, signerJwk: signer.publicJwk as Jwk } : { verified: false };
+    signer.alg === key.algorithm && (await verifySignature(key, signingInputBytes, decodeBase64Url(signature)));
+  return isSigned ? { verified: true, signerJwk: signer.publicJwk } : { verified: false };
 };
 
 /** Only signatures are checked with them. */
-const options = { callbacks: { verifyJwt } as CallbackContext };
+const options = { callbacks: { verifyJws } as CallbackContext };
 const authorizationServer = new Oauth2AuthorizationServer(options);
 const issuer = new Openid4vciIssuer(options);
 
@@ -72,15 +69,15 @@ export async function parseCredentialRequest(body: unknown, metadata: object): P
     originalDraftVersion: Openid4vciVersion.V1,
     knownCredentialConfigurations: issuer.getKnownCredentialConfigurationsSupported(credentialIssuer),
   };
-  const credentialRequest = body as Record<string, unknown>;
   const { credentialConfigurationId, credentialIdentifier, proofs } = await mapOauthErrors(() =>
-    issuer.parseCredentialRequest({ issuerMetadata, credentialRequest }),
+    issuer.parseCredentialRequest({ issuerMetadata, credentialRequest: body, contentType: "application/json" }),
   );
   const [jwt, ...extraProofs] = proofs?.jwt ?? [];
   if (jwt === undefined || extraProofs.length > 0)
     throw createOauthError("invalid_proof", "Send one proof of the type jwt.");
+  // A wallet's clock may be wrong. The nonce shows that the proof is fresh.
   const { payload, signer } = await mapOauthErrors(() =>
-    issuer.verifyCredentialRequestJwtProof({ issuerMetadata, jwt }),
+    issuer.verifyCredentialRequestJwtProof({ issuerMetadata, jwt, allowedSkewInSeconds: Number.MAX_SAFE_INTEGER }),
   );
   return {
     configurationId: credentialConfigurationId,

@@ -100,6 +100,13 @@ test("a person's wallet gets a credential once, and its status follows the recor
     await assert.rejects(request(), refused("invalid_token", "has been used"));
   });
 
+  await t.test("a wallet whose clock is an hour off gets its credential", async () => {
+    for (const errorMs of [-3_600_000, 3_600_000]) {
+      const request = await wallet.accept(await offer());
+      assert.equal(await judge(await request({ issuedAt: new Date(Date.now() + errorMs) })), "verified");
+    }
+  });
+
   await t.test("a code expires", async () => {
     const code = await offer();
     time.ahead = 301_000;

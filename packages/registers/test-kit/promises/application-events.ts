@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationState } from "@attestry/core/client";
 import { encodeStep } from "@attestry/core/register";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { answer, hashOf } from "../register.ts";

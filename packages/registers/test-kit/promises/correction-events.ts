@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { ApplicationState, MistakeCorrection } from "@attestry/core/client";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { anyOne, defineEvent, oneIn, pick, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { hashOf } from "../register.ts";
 import { takeAnyStep, tell } from "./application-events.ts";

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import * as intake from "@attestry/intake";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { defineEvent, oneIn, type StoryEvent } from "../../../core/test-kit/promises.ts";
 import { newText, noteNewRecord, unlessRefused, type World } from "./world.ts";
 

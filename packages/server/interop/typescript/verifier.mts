@@ -2,7 +2,7 @@
 // Arguments: the root's file, the credential's, that of the holder's key, and the claim's name.
 import { createHash, createPublicKey, type KeyObject, sign, verify, X509Certificate } from "node:crypto";
 import { readFileSync } from "node:fs";
-import { SDJwtVcInstance } from "@sd-jwt/sd-jwt-vc";
+import { SdJwtVcInstance } from "@sd-jwt/sd-jwt-vc";
 
 const [root = "", credential = "", holder = ""] = process.argv.slice(2, 5).map((file) => readFileSync(file, "utf8"));
 const dsaEncoding = "ieee-p1363";
@@ -24,7 +24,7 @@ function isSignedByChain(data: string, signature: string): boolean {
   return isLinked && chain[0] !== undefined && isSignedBy(chain[0].publicKey, data, signature);
 }
 
-const wallet = new SDJwtVcInstance({
+const wallet = new SdJwtVcInstance({
   hasher,
   kbSignAlg: "ES256",
   kbSigner: (data) => sign("sha256", Buffer.from(data), { key: holder, dsaEncoding }).toString("base64url"),
@@ -34,7 +34,7 @@ const presented = await wallet.present(credential, { claims: { [process.argv[5] 
   kb: { payload },
 });
 
-const verifier = new SDJwtVcInstance({
+const verifier = new SdJwtVcInstance({
   hasher,
   loadTypeMetadataFormat: true,
   verifier: isSignedByChain,

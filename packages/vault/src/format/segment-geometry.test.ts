@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import {
   ciphertextSize,
   firstPlaintextLength,
@@ -45,8 +45,8 @@ test("an impossible size is refused", () => {
   assert.throws(() => segmentCount(maxObjectSize + 1), { code: "POLICY_TOO_LARGE" });
 });
 
-test("every byte is in the right segment", () => {
-  fc.assert(
+test("every byte is in the right segment", async () => {
+  await fc.assert(
     fc.property(sizes, (offset) => {
       const index = segmentAt(offset);
       return segmentStart(index) <= offset && offset < segmentStart(index) + segmentCapacity(index);
@@ -54,8 +54,8 @@ test("every byte is in the right segment", () => {
   );
 });
 
-test("a range is split into consecutive segments that cover it exactly", () => {
-  fc.assert(
+test("a range is split into consecutive segments that cover it exactly", async () => {
+  await fc.assert(
     fc.property(sizes, fc.nat(4 * segmentLength), (start, length) => {
       let at = start;
       let index = segmentAt(start);
@@ -71,8 +71,8 @@ test("a range is split into consecutive segments that cover it exactly", () => {
   assert.deepEqual([...segmentsOfRange(7, 7)], []);
 });
 
-test("a range of one megabyte needs at most two segments", () => {
-  fc.assert(
+test("a range of one megabyte needs at most two segments", async () => {
+  await fc.assert(
     fc.property(fc.integer({ min: 0, max: 2 ** 31 }), (start) => [...segmentsOfRange(start, start + 1e6)].length <= 2),
   );
 });

@@ -56,7 +56,7 @@ export interface SegmentSlice {
  * The caller must ensure `0 <= start` and that `end` is within the object.
  */
 export function* segmentsOfRange(start: number, end: number): Generator<SegmentSlice, void, undefined> {
-  for (let offset = start; offset < end; ) {
+  for (let offset = start; offset < end;) {
     const index = segmentAt(offset);
     const segmentOffset = segmentStart(index);
     const to = Math.min(end - segmentOffset, segmentCapacity(index));

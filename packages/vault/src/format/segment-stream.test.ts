@@ -3,7 +3,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { test } from "node:test";
 import { inspect } from "node:util";
 import { concatBytes, decodeHex, encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { openNaively, ourLayout, sealNaively } from "../../test-kit/naive-stream.ts";
 import { madeWithTink, madeWithTinkId, patternByte, publishedVectors } from "../../test-kit/tink-vectors.ts";
@@ -67,7 +67,7 @@ test("our segments match the tests' own implementation, for any size, key and na
     .map(([n, d]) => Math.max(0, n + d));
   const bytes = fc.uint8Array({ minLength: 32, maxLength: 32 });
   await fc.assert(
-    fc.asyncProperty(fc.oneof(sizes, fc.nat(500)), bytes, fc.string(), async (size, dataKey, name) => {
+    fc.property(fc.oneof(sizes, fc.nat(500)), bytes, fc.string(), async (size, dataKey, name) => {
       const stream = createSegmentStream(dataKey, name);
       const plaintext = pattern.subarray(0, size);
       const object = Buffer.concat(sealAll(stream, plaintext));
@@ -86,7 +86,7 @@ test("every new stream has its own salt and nonce prefix", () => {
   assert.equal(new Set(headers.map((header) => encodeHex(header.subarray(33)))).size, 100);
 });
 
-test("any flipped bit of a segment is detected, in header and tag too", () => {
+test("any flipped bit of a segment is detected, in header and tag too", async () => {
   const stream = createSegmentStream(key, id);
   const first = stream.encryptSegment(0, pattern.subarray(0, 31), true);
   for (let bit = 0; bit < first.length * 8; bit += 1) {
@@ -96,7 +96,7 @@ test("any flipped bit of a segment is detected, in header and tag too", () => {
     assert.throws(() => createSegmentStream(key, id, parseHeader(changed)).decryptSegment(0, changed, true), isDamage);
   }
   const full = stream.encryptSegment(1, pattern.subarray(0, plaintextLength), false);
-  fc.assert(
+  await fc.assert(
     fc.property(fc.nat(segmentLength - 1), fc.integer({ min: 1, max: 255 }), (at, mask) => {
       const changed = full.slice();
       changed[at] = (changed[at] ?? 0) ^ mask;

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { createDecipheriv, hkdfSync } from "node:crypto";
 import { test } from "node:test";
 import { concatBytes } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { plaintextLength } from "./segment-geometry.ts";
 import { createSegmentStream, newDataKey } from "./segment-stream.ts";
 import { decryptTailBytes, encryptTailBytes } from "./tail-encryption.ts";
@@ -10,9 +10,9 @@ import { decryptTailBytes, encryptTailBytes } from "./tail-encryption.ts";
 const id = "tvptcxmlrj2w4yg3ot66mbxhxm";
 const isDamage = { code: "FATAL_CORRUPT" };
 
-test("a tail opens only for its own object and position, and is encrypted differently each time", () => {
+test("a tail opens only for its own object and position, and is encrypted differently each time", async () => {
   const key = newDataKey();
-  fc.assert(
+  await fc.assert(
     fc.property(fc.uint8Array({ maxLength: 300 }), fc.maxSafeNat(), (plaintext, start) => {
       const tail = encryptTailBytes(key, id, start, plaintext);
       assert.equal(tail.length, plaintext.length + 28);

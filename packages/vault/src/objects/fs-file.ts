@@ -13,7 +13,7 @@ export async function readUpTo(file: FileHandle, length: number, position: numbe
 }
 
 export async function writeAll(file: FileHandle, bytes: Uint8Array, position: number): Promise<void> {
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     offset += (await file.write(bytes, offset, bytes.length - offset, position + offset)).bytesWritten;
   }
 }

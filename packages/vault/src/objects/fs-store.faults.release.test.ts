@@ -115,7 +115,7 @@ test("filesystem: acknowledged data survives repeated crashes at any step", {
   // Each run goes a few steps further than the previous one, so that the whole history is covered.
   const live = async (stride: number, cut: "before" | "half") => {
     const { folder, attic } = folders(t);
-    for (let acknowledged = 0; ; ) {
+    for (let acknowledged = 0; ;) {
       const step = 1 + Math.floor(Math.random() * stride);
       const life = await runChild(folder, attic, acknowledged, step, cut);
       acknowledged = life.acknowledged;
@@ -154,7 +154,7 @@ async function fillUp(store: ObjectStore, makeRoom: () => Promise<void>): Promis
   const id = newObjectId();
   const segments: Uint8Array[] = [];
   const refused = await (async () => {
-    for (; segments.length < 100; ) {
+    for (; segments.length < 100;) {
       const segment = full();
       try {
         await store.writeSegment(id, segments.length, segment);

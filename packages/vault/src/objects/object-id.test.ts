@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { newObjectId, parseObjectId } from "./object-id.ts";
 
 const alphabet = "abcdefghijklmnopqrstuvwxyz234567";
@@ -22,13 +22,13 @@ test("every character of a name varies, so all 128 bits are random", () => {
   }
 });
 
-test("names of other lengths, letters, cases or encodings are refused", () => {
+test("names of other lengths, letters, cases or encodings are refused", async () => {
   const id = newObjectId();
   const others = ["", id.slice(1), `${id}a`, id.toUpperCase(), `${id.slice(0, 25)}b`, ` ${id}`, `${id}\n`, `../${id}`];
   for (const text of [...others, `${id.slice(0, 25)}1`, `${id.slice(0, 24)}é${id[25]}`]) {
     assert.throws(() => parseObjectId(text), { code: "MALFORMED_REQUEST" }, JSON.stringify(text));
   }
-  fc.assert(
+  await fc.assert(
     fc.property(fc.string({ unit: fc.constantFrom(...alphabet), minLength: 26, maxLength: 26 }), (text) => {
       let bits = 0n;
       for (const character of text) bits = bits * 32n + BigInt(alphabet.indexOf(character));

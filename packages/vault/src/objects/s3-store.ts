@@ -155,7 +155,7 @@ async function findSegment(files: OriginalVersions, id: string, index: number): 
  */
 async function listIds(bucket: Bucket, after: string | undefined, limit: number): Promise<string[]> {
   const ids: string[] = [];
-  for (let hasMore = true; hasMore && ids.length < limit; ) {
+  for (let hasMore = true; hasMore && ids.length < limit;) {
     const lastId = ids.at(-1) ?? after;
     let listedCount = 0;
     hasMore = false;

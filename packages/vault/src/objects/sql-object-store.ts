@@ -127,7 +127,7 @@ export async function* scanObjects(
   { db, dialect }: Sql<ObjectTables>,
   after = "",
 ): AsyncGenerator<ObjectTables["object"]> {
-  for (let lastId = after; ; ) {
+  for (let lastId = after; ;) {
     const pageQuery = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", lastId).orderBy("id");
     const rows = await limitRows(dialect, pageQuery, pageSize).execute();
     yield* rows;
@@ -162,7 +162,7 @@ interface InconsistentObject extends Readonly<Record<"sealed" | "all" | "wanted"
 /** The objects that are marked as complete, and have too few or too many segments. */
 async function listInconsistent({ db, dialect }: Sql<ObjectTables>): Promise<InconsistentObject[]> {
   const inconsistent: InconsistentObject[] = [];
-  for (let after = ""; ; ) {
+  for (let after = ""; ;) {
     const pageQuery = db.selectFrom("object").select(["id", "sealed"]).where("id", ">", after).orderBy("id");
     const rows = await db
       .selectFrom(limitRows(dialect, pageQuery, pageSize).as("page"))

@@ -152,7 +152,7 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
         return action === "erased" || ((await objectQuery.executeTakeFirst())?.events ?? 0) <= sequence;
       },
       async *listIds(afterId) {
-        for (let ids = await catalogue.listIds(afterId, 500); ids.length > 0; ) {
+        for (let ids = await catalogue.listIds(afterId, 500); ids.length > 0;) {
           await sources.notaryState.log.refresh();
           yield* ids;
           ids = await catalogue.listIds(ids.at(-1), 500);

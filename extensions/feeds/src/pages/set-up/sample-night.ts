@@ -117,7 +117,7 @@ function createFileFinder(files: readonly string[]): (pattern: string) => string
       .replaceAll("\\", "/")
       .replace(/^\.\/|\*.*/gs, "");
     let low = 0;
-    for (let high = sorted.length; low < high; ) {
+    for (let high = sorted.length; low < high;) {
       const middle = (low + high) >> 1;
       if ((sorted[middle]?.key ?? "") < start) low = middle + 1;
       else high = middle;

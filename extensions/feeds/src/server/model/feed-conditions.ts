@@ -3,12 +3,7 @@ import type { FeedSettings, FeedState } from "@attestry/core/client";
 import { parseFeedMapping } from "@attestry/intake/feed";
 
 export type FeedCondition =
-  | "working"
-  | "untried"
-  | "unapproved"
-  | "unchosen"
-  | "unanswered"
-  | (typeof problems)[number];
+  "working" | "untried" | "unapproved" | "unchosen" | "unanswered" | (typeof problems)[number];
 
 /** In the other conditions nothing is wrong, although a person may still have to finish the set-up. */
 const problems = ["awaited", "alarm", "refused", "unread", "failed", "overdue", "unreadable", "differs"] as const;

@@ -41,7 +41,7 @@ export function createRegisterTargets(registers: Registers, vault: DocumentVault
     }
 
     async function* listRecords(matches: typeof hasFeedStep): AsyncGenerator<string> {
-      for (let after: string | undefined = ""; after !== undefined; ) {
+      for (let after: string | undefined = ""; after !== undefined;) {
         const page = await context.reader.scanRecords(register, after, scanPageSize);
         for (const { number, state } of page.records)
           if (state !== removedState && matches(await context.reader.readSteps(register, number))) yield number;

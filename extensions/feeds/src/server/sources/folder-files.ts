@@ -72,7 +72,7 @@ export function openFile(root: string, path: string): OpenFile {
 
 /** Reads up to the offset `end`, or to the file's end if that comes first. */
 export async function* readChunks(descriptor: number, start: number, end: number): AsyncGenerator<Uint8Array> {
-  for (let offset = start; offset < end; ) {
+  for (let offset = start; offset < end;) {
     const length = Math.min(chunkBytes, end - offset);
     const { bytesRead, buffer } = await readAsync(descriptor, Buffer.allocUnsafe(length), 0, length, offset);
     if (bytesRead === 0) return;

@@ -85,7 +85,7 @@ export async function receiveExport(
       if (file.archive !== undefined && archives.size < maxArchives) archives.add(file.archive);
       const firstChunk = nextChunk;
       const hasher = file.hasContent ? createHash("sha256") : undefined;
-      for (let left = hasher === undefined ? 0 : file.size; left > 0; ) {
+      for (let left = hasher === undefined ? 0 : file.size; left > 0;) {
         const bytes = await reader.readUpTo(left);
         hasher?.update(bytes);
         addChunk.run(nextChunk++, bytes);

@@ -128,7 +128,7 @@ export function createBucketSorter(scratch: ScratchFile, maxBytes = 3_000_000): 
       for (const [partitionIndex, partition] of partitions.entries())
         for (let from = 0, to = 1; from < 16; from = to++) {
           const sizeOf = (bucket: number): number => partition?.bucketSizes[bucket] ?? 0;
-          for (let size = sizeOf(from); to < 16 && size + sizeOf(to) <= maxBytes; ) size += sizeOf(to++);
+          for (let size = sizeOf(from); to < 16 && size + sizeOf(to) <= maxBytes;) size += sizeOf(to++);
           const bucketLines = partition ? readBuckets(partition, from, to) : [];
           for (let next = from; next < to; next++)
             yield [bucketPrefixes[16 * partitionIndex + next] as string, bucketLines[next - from]];

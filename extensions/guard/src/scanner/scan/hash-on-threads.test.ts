@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { test } from "node:test";
 import { hashCell } from "@attestry/core/row";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../../../packages/core/test-kit/runs.ts";
 import { hashStoredRows } from "../state/bucket-tree.ts";
 import { cellHashOf, cellSaltOf, createCells, matchesCellHashes } from "../state/cells.ts";
@@ -58,7 +58,7 @@ test("buckets get their own rows' hashes from either thread, and stay in order",
   }
 });
 
-test("cells have the values of a line exactly if they were made from them", () => {
+test("cells have the values of a line exactly if they were made from them", async () => {
   const text = fc.oneof(fc.string({ unit: "binary" }), fc.constantFrom("", "null", '"', "\\", "é".repeat(3000)));
   const row = fc.array(fc.option(text), { minLength: 1, maxLength: 3 });
   const fits = (made: Row, read: Row) => {
@@ -70,7 +70,7 @@ test("cells have the values of a line exactly if they were made from them", () =
     for (const read of [other, [...one, ...other], one.slice(0, -1), one.with(-1, other[0] ?? null)])
       assert.equal(fits(one, read), JSON.stringify(one) === JSON.stringify(read));
   };
-  fc.assert(fc.property(row, row, law), { numRuns: runs(2000) });
+  await fc.assert(fc.property(row, row, law), { numRuns: runs(2000) });
 });
 
 test("a thread that fails ends the scan with its error", async () => {

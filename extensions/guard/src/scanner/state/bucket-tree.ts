@@ -74,7 +74,7 @@ export function rootOf(buckets: readonly Subtree[]): string {
 /** The Merkle path from the subtree that contains `key` up to the root of all `subtrees`, which are sorted. */
 export function merklePathOf(subtrees: readonly Subtree[], key: string): MapPath["branches"] {
   const branches: MapPath["branches"][number][] = [];
-  for (let [from, to] = [0, subtrees.length]; to - from > 1; ) {
+  for (let [from, to] = [0, subtrees.length]; to - from > 1;) {
     const { position, middle } = findSplit(subtrees, from, to);
     const isLeft = bitAt(key, position) === 0;
     const sibling = isLeft ? hashSubtrees(subtrees, middle, to) : hashSubtrees(subtrees, from, middle);

@@ -198,7 +198,7 @@ export function createTableWriter(
         OR NOT EXISTS (SELECT 1 FROM rows WHERE tbl = earlier.tbl AND key = earlier.key)) GROUP BY key`;
       const query = which === "removed" ? removed : `SELECT key, text FROM rows WHERE ${page}`;
       const statement = db.prepare(`${query} ORDER BY key LIMIT ${chunkLength}`);
-      for (let after: string | undefined = ""; after !== undefined; ) {
+      for (let after: string | undefined = ""; after !== undefined;) {
         const rows = statement.all({ tbl: storedTableId, after }) as RowKey[];
         if (rows.length > 0) yield rows;
         after = rows[chunkLength - 1]?.key;

@@ -63,7 +63,7 @@ function padText(text: string, { capacity }: StringType): string {
 function spellBytes(value: string, to: ValueType): string[] {
   if (to.family !== "bytes") return [`\\x${Buffer.from(value).toString("hex")}`];
   const texts = [value];
-  for (let text = value; to.isPadded && text.endsWith("00"); ) {
+  for (let text = value; to.isPadded && text.endsWith("00");) {
     text = text.slice(0, -2);
     texts.push(text);
   }

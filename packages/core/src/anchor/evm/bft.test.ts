@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { secp256k1 } from "@noble/curves/secp256k1.js";
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { addressOf, encodeTestHeader, sealHeader, validatorKey } from "../../../test-kit/ledger.ts";
 import { realBlocks } from "../../../test-kit/real-blocks.ts";
 import { positions, runs } from "../../../test-kit/runs.ts";
@@ -81,8 +81,8 @@ const anyData: fc.Arbitrary<BftExtraData> = fc
 const besuOf = ({ proposerSeal: _, ...data }: BftExtraData): BftExtraData => data;
 const istanbulOf = ({ vote: _, ...data }: BftExtraData): BftExtraData => ({ ...data, round: 0 });
 
-test("extra data decodes to what was encoded; damaged, it is refused or encodes back to itself", () => {
-  fc.assert(
+test("extra data decodes to what was encoded; damaged, it is refused or encodes back to itself", async () => {
+  await fc.assert(
     fc.property(
       anyData,
       fc.constantFrom(...bftKinds),

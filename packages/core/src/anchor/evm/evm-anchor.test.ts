@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { addressOf, encodeTestHeader, testLedger, validatorKey } from "../../../test-kit/ledger.ts";
 import { realAnchors } from "../../../test-kit/real-anchors.ts";
 import { positions, runs } from "../../../test-kit/runs.ts";
@@ -249,7 +249,7 @@ async function pin(): Promise<Uint8Array> {
   return (await checkEvmAnchor(parseEvmAnchor(encoded), checkpoint, [unproven])).blockHash;
 }
 
-test("arbitrary and damaged bytes are refused with one code, and accepted bytes encode back to themselves", () => {
+test("arbitrary and damaged bytes are refused with one code, and accepted bytes encode back to themselves", async () => {
   const damaged = fc
     .tuple(fc.nat(), fc.uint8Array({ maxLength: 8 }), fc.nat({ max: 8 }))
     .map(([at, insert, remove]) => {
@@ -257,7 +257,7 @@ test("arbitrary and damaged bytes are refused with one code, and accepted bytes 
       bytes.splice(at % bytes.length, remove, ...insert);
       return Uint8Array.from(bytes);
     });
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 100 })), (bytes) => {
       let read: EvmAnchor;
       try {

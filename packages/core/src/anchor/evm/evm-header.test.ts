@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { encodeTestHeader } from "../../../test-kit/ledger.ts";
 import { realBlocks } from "../../../test-kit/real-blocks.ts";
 import { runs } from "../../../test-kit/runs.ts";
@@ -98,9 +98,9 @@ test("a field of the wrong form is refused", () => {
   refuses(encodeRlp(hash32), "a string");
 });
 
-test("a damaged header is refused or has another hash", () => {
+test("a damaged header is refused or has another hash", async () => {
   const headers = realBlocks.map(({ header }) => hex(header));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.constantFrom(...headers), fc.nat(), fc.integer({ min: 1, max: 255 }), (header, at, flip) => {
       const bytes = Uint8Array.from(header);
       bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;

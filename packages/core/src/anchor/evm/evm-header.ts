@@ -22,9 +22,7 @@ export interface EvmHeader {
 
 /** A header field's name and form: a fixed length in bytes, a whole number of at most `maxBytes`, or any length. */
 type HeaderField =
-  | readonly [name: string, length: number]
-  | readonly [name: string, maxBytes: number, "scalar"]
-  | readonly [string];
+  readonly [name: string, length: number] | readonly [name: string, maxBytes: number, "scalar"] | readonly [string];
 
 const headerFields: readonly HeaderField[] = [
   ["parentHash", 32],

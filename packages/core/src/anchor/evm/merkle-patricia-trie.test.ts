@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createMPT, type MerklePatriciaTrie, verifyMerkleProof } from "@ethereumjs/mpt";
 import { keccak_256 } from "@noble/hashes/sha3.js";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { trieProof } from "../../../test-kit/ledger.ts";
 import { isAttestryError } from "../../errors.ts";
 import { checkTrieProof, type TrieProof } from "./merkle-patricia-trie.ts";
@@ -51,7 +51,7 @@ const anyEntries = fc.array(fc.tuple(anyKey, anyValue), { minLength: 1, maxLengt
 test("agrees with another implementation on which keys a trie holds", async () => {
   const seen = { present: 0, absent: 0 };
   await fc.assert(
-    fc.asyncProperty(anyEntries, fc.array(anyKey, { maxLength: 10 }), async (entries, others) => {
+    fc.property(anyEntries, fc.array(anyKey, { maxLength: 10 }), async (entries, others) => {
       const trie = await trieOf(entries);
       for (const key of [...entries.map(([key]) => key), ...others]) {
         const theirs = await trie.get(key);
@@ -68,7 +68,7 @@ test("agrees with another implementation on which keys a trie holds", async () =
 
 test("a proof with any byte changed, a node missing, added, doubled or moved is refused", async () => {
   await fc.assert(
-    fc.asyncProperty(anyEntries, fc.nat(), fc.nat(), async (entries, which, at) => {
+    fc.property(anyEntries, fc.nat(), fc.nat(), async (entries, which, at) => {
       const trie = await trieOf(entries);
       const key = entries[which % entries.length]?.[0] ?? new Uint8Array();
       const proof = await trieProof(trie, key);
@@ -94,7 +94,7 @@ test("a proof with any byte changed, a node missing, added, doubled or moved is 
 
 test("a proof never yields a wrong answer for another key", async () => {
   await fc.assert(
-    fc.asyncProperty(anyEntries, anyKey, fc.nat(), async (entries, other, which) => {
+    fc.property(anyEntries, anyKey, fc.nat(), async (entries, other, which) => {
       const trie = await trieOf(entries);
       const proof = await trieProof(trie, entries[which % entries.length]?.[0] ?? new Uint8Array());
       const shown = outcome({ root: trie.root(), key: other, proof });
@@ -105,14 +105,14 @@ test("a proof never yields a wrong answer for another key", async () => {
   );
 });
 
-test("arbitrary nodes that match the root hash give a result or the given error code, never another error", () => {
+test("arbitrary nodes that match the root hash give a result or the given error code, never another error", async () => {
   const node = fc.oneof(
     fc.uint8Array({ maxLength: 80 }),
     fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 2, maxLength: 2 }).map(encodeRlp),
     fc.array(fc.uint8Array({ maxLength: 40 }), { minLength: 17, maxLength: 17 }).map(encodeRlp),
   );
   const seen = new Set<string>();
-  fc.assert(
+  await fc.assert(
     fc.property(node, anyKey, (bytes, key) => {
       const shown = outcome({ root: keccak_256(bytes), key, proof: [bytes] });
       seen.add(shown === "refused" || shown === "absent" ? shown : "a value");

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { RLP } from "@ethereumjs/rlp";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { concatBytes, encodeUtf8 } from "../../bytes.ts";
 import { isAttestryError } from "../../errors.ts";
 import { asRlpNumber, asRlpScalar, decodeRlp, encodeRlp, encodeScalar, type RlpItem } from "./rlp.ts";
@@ -39,8 +39,8 @@ test("the examples in Ethereum's RLP documentation are encoded as documented", (
   }
 });
 
-test("an encoded item decodes to itself, and another implementation agrees byte for byte", () => {
-  fc.assert(
+test("an encoded item decodes to itself, and another implementation agrees byte for byte", async () => {
+  await fc.assert(
     fc.property(anyItem, (item) => {
       const bytes = encodeRlp(item);
       assert.deepEqual(decodeRlp(bytes, code), item);
@@ -51,14 +51,14 @@ test("an encoded item decodes to itself, and another implementation agrees byte 
   );
 });
 
-test("bytes that decode encode back to themselves; all others are refused with the given code", () => {
+test("bytes that decode encode back to themselves; all others are refused with the given code", async () => {
   const damaged = fc.tuple(anyItem, fc.nat(), fc.integer({ min: 1, max: 255 })).map(([item, at, flip]) => {
     const bytes = Uint8Array.from(encodeRlp(item));
     bytes[at % bytes.length] = (bytes[at % bytes.length] ?? 0) ^ flip;
     return bytes;
   });
   let accepted = 0;
-  fc.assert(
+  await fc.assert(
     fc.property(fc.oneof(damaged, fc.uint8Array({ maxLength: 40 })), (bytes) => {
       let item: RlpItem;
       try {

@@ -40,7 +40,7 @@ function decodeAt(
   const items: RlpItem[] = [];
   // A list's items are read from its own bytes alone, so that none reaches past its end.
   const listBytes = bytes.subarray(0, end);
-  for (let offset = payloadStart; offset < end; ) {
+  for (let offset = payloadStart; offset < end;) {
     const next = decodeAt(listBytes, offset, depth + 1, code);
     items.push(next.item);
     offset = next.end;

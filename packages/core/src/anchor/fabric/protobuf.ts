@@ -31,7 +31,7 @@ export function parseProto(bytes: Uint8Array, code: ErrorCode, allowedFields?: r
   };
   const fields = new Map<number, ProtoValue[]>();
   let lastFieldNumber = 0;
-  for (let offset = 0; offset < bytes.length; ) {
+  for (let offset = 0; offset < bytes.length;) {
     const key = readVarint(bytes, offset, fail);
     const number = Number(key.value >> 3n);
     const { value, end } = readValue(bytes, key.end, Number(key.value & 7n), fail);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../test-kit/runs.ts";
 import { ifValid } from "../../fallback.ts";
 import { withProofsOnly } from "../../register/proofs-only.ts";
@@ -159,7 +159,7 @@ function listVariants(value: unknown): unknown[] {
   return [value.slice(1), value.slice(0, -1), value.toReversed(), ...additions];
 }
 
-test("no change of any member goes unshown beside another, and no two values read alike", () => {
+test("no change of any member goes unshown beside another, and no two values read alike", async () => {
   const fullLand = withNames(edit(land, { ledger, page: "https://a.example" }), { [ana]: "Ana" });
   const places = [fullLand, births, shippedRules.get("court-orders") ?? ""].flatMap((text) =>
     listPlaces(parseRules(text))
@@ -186,6 +186,6 @@ test("no change of any member goes unshown beside another, and no two values rea
       comparisons++;
     }
   });
-  fc.assert(property, { seed: 20270101, numRuns: runs(800) });
+  await fc.assert(property, { seed: 20270101, numRuns: runs(800) });
   assert.ok(comparisons >= runs(800) / 2);
 });

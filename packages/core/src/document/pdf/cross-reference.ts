@@ -67,7 +67,7 @@ export function parseCrossReference(bytes: Uint8Array, budget: DecodeBudget): Cr
   // Each revision has one section. A hybrid file (§7.5.8.4) has two: a table, which lists compressed objects as free,
   // and a stream, which locates them.
   const revisions: (readonly Subsection[])[] = [];
-  for (let section: Section | undefined = lastSection; section !== undefined; ) {
+  for (let section: Section | undefined = lastSection; section !== undefined;) {
     const hybridOffset = section.trailer.get("/XRefStm");
     const isNew = hybridOffset !== undefined && !seen.has(asWholeNumber(hybridOffset));
     revisions.push(

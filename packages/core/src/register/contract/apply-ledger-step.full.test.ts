@@ -4,7 +4,7 @@
  */
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { forgeries, tryForgery } from "../../../test-kit/register-forgeries.ts";
 import { anyMove, playMoves } from "../../../test-kit/register-generated.ts";
 import { createTwin, ledgerEngine } from "../../../test-kit/register-ledger.ts";
@@ -15,7 +15,7 @@ const ledger = { chainId: 1, contract: "5a".repeat(20) };
 test("a ledger answers generated histories as the engine does, with the same reasons", async () => {
   const answers = new Map<string, number>();
   await fc.assert(
-    fc.asyncProperty(fc.array(anyMove, { minLength: 8, maxLength: 24 }), (moves) => {
+    fc.property(fc.array(anyMove, { minLength: 8, maxLength: 24 }), (moves) => {
       const stage = new Stage(ledgerEngine(createTwin()), rulesFor("land", ledger));
       return playMoves(stage, moves, ({ decision, event }) => {
         const answer = decision.decision === "register" ? event.step : decision.reason;

@@ -3,7 +3,7 @@
  * draft-ietf-oauth-sd-jwt-vc). The holder discloses only the claims that a verifier needs; the others stay salted
  * hashes. The log has the SHA-256 of the notary-signed part, which is the same for every disclosure.
  */
-import { SDJwtInstance } from "@sd-jwt/core";
+import { SdJwtInstance } from "@sd-jwt/core";
 import { decodeBase64Url, encodeBase64, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/cose-key.ts";
 import { type PublicKey, type Signer, sha256, verifySignature } from "../../crypto/index.ts";
@@ -82,7 +82,7 @@ export async function issueCredential(content: CredentialContent, signer: Signer
     ...(status && { status: { status_list: { idx: status.index, uri: status.uri } } }),
     claims: Object.fromEntries(claims.map(({ name, value }) => [name, value])),
   };
-  const sdJwt = new SDJwtInstance<JwtPayload>({
+  const sdJwt = new SdJwtInstance<JwtPayload>({
     hasher,
     saltGenerator: generateSalt,
     signAlg: signer.publicKey.algorithm,
@@ -151,7 +151,7 @@ export async function proveCredential(text: string): Promise<ProvedCredential> {
   await checkHolderBinding(text, {});
   let isSigned = false;
   let signatureCheck: Promise<boolean> | undefined;
-  const sdJwt = new SDJwtInstance<JwtPayload>({
+  const sdJwt = new SdJwtInstance<JwtPayload>({
     hasher,
     async verifier(data, signature) {
       signatureCheck = verifySignature(key, encodeUtf8(data), decodeBase64Url(signature));

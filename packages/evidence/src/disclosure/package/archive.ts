@@ -73,7 +73,7 @@ export async function* readArchive(
   let skippedBytes = 0;
   for (const { offset, size: length, object: objectId } of [...files, { offset: size, size: 0, object: "" }]) {
     if (objectId === undefined) continue;
-    for (const stop = Math.min(offset, end); position < stop; ) {
+    for (const stop = Math.min(offset, end); position < stop;) {
       const next = Math.min(position + 2 ** 20, stop);
       yield frame.subarray(position - skippedBytes, next - skippedBytes);
       position = next;

@@ -1,7 +1,7 @@
 /** Runs the registers' conformance suite against the contract on a real node. */
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { forgeries, tryForgery } from "../../../../core/test-kit/register-forgeries.ts";
 import { anyMove, playMoves } from "../../../../core/test-kit/register-generated.ts";
 import { histories } from "../../../../core/test-kit/register-histories.ts";
@@ -50,7 +50,7 @@ test("a sale with four approvals takes at most 150,000 gas", async (t) => {
 test("the contract answers generated histories as the engine does, with the same reasons", async () => {
   const answers = new Set<string>();
   await fc.assert(
-    fc.asyncProperty(fc.array(anyMove, { minLength: 8, maxLength: 24 }), async (moves) =>
+    fc.property(fc.array(anyMove, { minLength: 8, maxLength: 24 }), async (moves) =>
       playMoves(await createStage(), moves, ({ decision, event }) =>
         answers.add(decision.decision === "register" ? event.step : decision.reason),
       ),

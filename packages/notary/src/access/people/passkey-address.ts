@@ -8,8 +8,7 @@ import type { StaffInvite } from "./staff-directory.ts";
 
 /** `page` is the origin on which passkeys sign. `problem` says why there is none, and what to do. */
 export type PasskeyAddress =
-  | { readonly page: string; readonly problem?: undefined }
-  | { readonly page?: undefined; readonly problem: string };
+  { readonly page: string; readonly problem?: undefined } | { readonly page?: undefined; readonly problem: string };
 
 const hint =
   "Give the notary a host name with HTTPS, and set it as its public address: --public-url https://notary.example.gov (docs/reference/access.md#where-passkeys-work).";

@@ -136,7 +136,7 @@ function indexByDigest(rows: readonly StoredAction[]): Map<string, StoredAction>
 
 /** Yields the rows that name a log entry, newest first. */
 export async function* iterateActions(store: Pick<AccessStore, "listActions">): AsyncGenerator<StoredAction> {
-  for (let before: number | undefined; ; ) {
+  for (let before: number | undefined; ;) {
     const page = await store.listActions(before, pageSize);
     yield* page;
     if (page.length < pageSize) return;

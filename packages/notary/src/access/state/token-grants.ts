@@ -55,7 +55,7 @@ export const isCredential = ({ kind }: PrincipalRef): boolean => kind === "token
 /** The principal, then its owner if it is a token, then that one's owner, and so on. */
 export function listOwnerChain(start: PrincipalRef, grants: TokenGrants): PrincipalRef[] {
   const chain: PrincipalRef[] = [];
-  for (let next: PrincipalRef | undefined = start; next !== undefined && !chain.includes(next); ) {
+  for (let next: PrincipalRef | undefined = start; next !== undefined && !chain.includes(next);) {
     chain.push(next);
     next = isCredential(next) ? grants.get(next.id)?.owner : undefined;
   }

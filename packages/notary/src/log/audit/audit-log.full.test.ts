@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { after, test } from "node:test";
 import { encodeHex, encodeUtf8, isAttestryError } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { readAll } from "../../../test-kit/log/check-whole-log.ts";
 import {
   collectAudit,
@@ -343,7 +343,7 @@ test("any flipped byte of the file is refused, reported, or without effect", asy
   };
   const flips = fc.noBias(fc.tuple(fc.nat(sound.length - 1), fc.integer({ min: 1, max: 255 })));
   await fc.assert(
-    fc.asyncProperty(flips, async ([at, mask]) => {
+    fc.property(flips, async ([at, mask]) => {
       const damaged = Buffer.from(sound);
       damaged[at] = (damaged[at] ?? 0) ^ mask;
       writeFileSync(path, damaged);

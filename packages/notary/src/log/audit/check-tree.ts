@@ -30,7 +30,7 @@ export async function* checkTree(context: AuditContext, seenChecker: SeenChecker
   for await (const heads of checkHeads(context)) {
     for (const head of heads) {
       let leaves: AuditedLeaf[] = [];
-      for (let from = frontier.size; from < head.size; ) {
+      for (let from = frontier.size; from < head.size;) {
         const to = Math.min(head.size, from + chunkSize - (from % chunkSize));
         leaves.push(...(await readLeaves(context, checkers, from, to)));
         from = to;

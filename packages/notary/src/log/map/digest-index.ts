@@ -142,7 +142,7 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
   async function awaitSize(targetSize: number): Promise<void> {
     const message = "The notary is still building its index of files. Try again in a minute.";
     const onTimeout = () => Promise.reject(new AttestryError("UNAVAILABLE_STORAGE", message));
-    for (const deadline = performance.now() + catchUpTimeoutMs; size < targetSize; ) {
+    for (const deadline = performance.now() + catchUpTimeoutMs; size < targetSize;) {
       waitingCount += 1;
       await withTimeout(deadline - performance.now(), catchUp(), onTimeout).finally(() => waitingCount--);
     }

@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
 import { parseEntriesAfter } from "@attestry/core/map";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { createEntryList } from "../../../../core/src/map/entry-list.ts";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { createEventList } from "./event-list.ts";
@@ -16,7 +16,7 @@ function encodeList(indexes: number[]): Uint8Array | undefined {
   return indexes.length === 0 ? undefined : list.read();
 }
 
-test("the events of several keys are in the log's order, without those that a replaced key has signed", () => {
+test("the events of several keys are in the log's order, without those that a replaced key has signed", async () => {
   const property = fc.property(anyIndexes, anyIndex, (indexes, replacedAt) => {
     const isOfOldKey = (index: number) => index % 3 > 0;
     const events = createEventList([
@@ -30,15 +30,15 @@ test("the events of several keys are in the log's order, without those that a re
     assert.equal(events.indexAt(-1), undefined);
     assert.equal(events.indexAt(events.length), undefined);
   });
-  fc.assert(property, { numRuns: runs(4000) });
+  await fc.assert(property, { numRuns: runs(4000) });
 });
 
-test("the end of a list has exactly the entries after the given index", () => {
+test("the end of a list has exactly the entries after the given index", async () => {
   const property = fc.property(anyIndexes, anyIndex, (indexes, afterIndex) =>
     assert.deepEqual(
       parseEntriesAfter(encodeList(indexes), afterIndex),
       indexes.filter((index) => index > afterIndex),
     ),
   );
-  fc.assert(property, { numRuns: runs(4000) });
+  await fc.assert(property, { numRuns: runs(4000) });
 });

@@ -72,7 +72,7 @@ export function createCheckPool(threadCount: number = availableParallelism()): C
 
   function dequeue(maxCount: number): RequestSlice[] {
     const slices: RequestSlice[] = [];
-    for (let remaining = Math.min(maxCount, queuedCount); remaining > 0; ) {
+    for (let remaining = Math.min(maxCount, queuedCount); remaining > 0;) {
       const request = queue[0] as CheckRequest;
       const from = request.dequeuedCount;
       const to = Math.min(from + remaining, request.statements.length);

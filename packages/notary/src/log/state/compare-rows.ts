@@ -92,7 +92,7 @@ export async function compareCurrentRow<Row extends object, TSources extends Col
   target: Partial<Row>,
 ): Promise<RowComparison<Row>> {
   const tables = await findTablesWith(sources.tablesOf, collection);
-  for (let rows = await findRows(tables, collection, target); ; ) {
+  for (let rows = await findRows(tables, collection, target); ;) {
     await sources.notaryState.log.refresh();
     const [first, ...duplicates] = rows as Row[];
     let comparison = await compareRow(collection, sources, first ?? target, first);

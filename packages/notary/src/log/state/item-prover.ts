@@ -138,7 +138,7 @@ export function createItemProver<Values>(
     item: ItemId<K>,
     initialFact: Fact,
   ): Promise<ProvedItem<Values[K]> | AttestryError> {
-    for (let previousFact = initialFact; ; ) {
+    for (let previousFact = initialFact; ;) {
       await waitForWrites();
       const stored = (await readStoredValues(item.kind, item.register, [item.id])).get(item.id);
       await refresh();

@@ -172,7 +172,7 @@ export function createWriteQueue<Write, P extends JournalEntry>(deps: WriteQueue
 /** Waits a few seconds for the events that are pending now to be committed, and returns whether they were. */
 export async function waitForOtherWriters(listIds: SharedQueue["listIds"]): Promise<boolean> {
   let pendingIds = await listIds();
-  for (const deadline = performance.now() + maxWaitMs; pendingIds.size > 0; ) {
+  for (const deadline = performance.now() + maxWaitMs; pendingIds.size > 0;) {
     if (performance.now() > deadline) return false;
     await pause(pollIntervalMs);
     pendingIds = pendingIds.intersection(await listIds());

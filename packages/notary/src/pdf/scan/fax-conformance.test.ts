@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { packBits, writeTiff } from "../../../test-kit/write-tiff.ts";
 import { type FaxCoding, isStrictFax } from "./fax-conformance.ts";
@@ -60,7 +60,7 @@ test("libtiff finds no fault in a changed strip that is still strict", async () 
     const original = file.subarray(value("stripOffsets", 0)).subarray(0, value("stripLengths", 0));
     assert.ok(isStrictFax(original, coding as FaxCoding, width, height), coding);
     const change = fc.noBias(fc.tuple(fc.nat(original.length - 1), fc.nat(255)));
-    for (const [at, byte] of fc.sample(change, { seed: 1, numRuns: runs(400) })) {
+    for (const [at, byte] of await fc.sample(change, { seed: 1, numRuns: runs(400) })) {
       const strip = Uint8Array.from(original).with(at, byte);
       if (isStrictFax(strip, coding as FaxCoding, width, height))
         assert.ok(isClean(writeTiff({ tags, strip })), `${coding} with ${byte} at ${at}`);

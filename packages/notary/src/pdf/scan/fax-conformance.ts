@@ -58,7 +58,7 @@ function readWord(cursor: Cursor, lookup: Uint16Array): number {
 
 /** The column at which the row's nth run ends, or -1. */
 function readRunEnd(cursor: Cursor, n: number, start: number): number {
-  for (let end = start; ; ) {
+  for (let end = start; ;) {
     const dots = readWord(cursor, n % 2 === 0 ? whiteRuns : blackRuns);
     if (dots < 0) return -1;
     end += dots;
@@ -69,7 +69,7 @@ function readRunEnd(cursor: Cursor, n: number, start: number): number {
 /** T.4 §4.1. It returns the number of changes, or -1. Only a row's first run may be empty. */
 function readPlainRow(cursor: Cursor, row: Int32Array, width: number): number {
   let count = 0;
-  for (let a0 = -1; a0 < width; ) {
+  for (let a0 = -1; a0 < width;) {
     const a1 = readRunEnd(cursor, count, Math.max(a0, 0));
     if (a1 <= a0 || a1 > width) return -1;
     row[count++] = a1;
@@ -81,7 +81,7 @@ function readPlainRow(cursor: Cursor, row: Int32Array, width: number): number {
 /** T.4 §4.2.1.3, with its names for the changing elements. It returns the number of changes, or -1. */
 function readRelativeRow(cursor: Cursor, above: Int32Array, row: Int32Array, width: number): number {
   let count = 0;
-  for (let a0 = -1, next = 0; a0 < width; ) {
+  for (let a0 = -1, next = 0; a0 < width;) {
     while ((above[next] as number) <= a0) next++;
     const b1Index = next + ((next ^ count) & 1);
     const mode = readWord(cursor, modes);

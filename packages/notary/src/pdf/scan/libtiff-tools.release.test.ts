@@ -5,7 +5,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { type TiffPicture, writeTiff } from "../../../test-kit/write-tiff.ts";
@@ -138,9 +138,8 @@ for (const [seed, [name, model]] of Object.entries(models).entries())
   test(`${name} is drawn as libtiff draws it`, { skip }, async (t) => {
     const [source, path] = ["source.tif", "scan.tif"].map((file) => join(temporaryFolder(t), file)) as [string, string];
     const count = model.compressions.length;
-    for (const [n, variant] of fc
-      .sample(fc.noBias(variants), { seed, numRuns: count * Math.max(1, runs(4)) })
-      .entries()) {
+    const samples = await fc.sample(fc.noBias(variants), { seed, numRuns: count * Math.max(1, runs(4)) });
+    for (const [n, variant] of samples.entries()) {
       const compression = model.compressions[n % count] as string;
       const options = optionsOf(model, compression, variant);
       writeFileSync(source, writeTiff(paint(model, variant)));
@@ -164,7 +163,7 @@ for (const [seed, [name, model]] of Object.entries(models).entries())
 
 test("rare compressions are refused", { skip }, async (t) => {
   const [source, path] = ["source.tif", "scan.tif"].map((file) => join(temporaryFolder(t), file)) as [string, string];
-  const [variant] = fc.sample(variants, { seed: 1, numRuns: 1 }) as [Variant];
+  const [variant] = (await fc.sample(variants, { seed: 1, numRuns: 1 })) as [Variant];
   for (const [compression, model] of Object.entries({
     lzma: "RGB",
     zstd: "RGB",

@@ -4,7 +4,7 @@ import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import { deflateSync, inflateSync } from "node:zlib";
 import { isAttestryError } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { createLongScan } from "../../../test-kit/long-scan.ts";
@@ -242,7 +242,7 @@ test("a changed scan is read or refused: it gives no other error, and no large f
       if (!isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
     }
   };
-  const property = fc.asyncProperty(
+  const property = fc.property(
     fc.constantFrom(...scans),
     fc.array(change, { minLength: 1, maxLength: 3 }),
     readChanged,

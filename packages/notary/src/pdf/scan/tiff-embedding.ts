@@ -94,7 +94,7 @@ const lzwCodes = { clear: 256, end: 257, last: 4095 };
 
 /** libtiff lets the table overflow for a while (TIFF 6.0 section 13), and PDF readers do not. */
 function clearsLzwTableInTime(strip: Uint8Array): boolean {
-  for (let bit = 0, nextCode = lzwCodes.end; nextCode <= lzwCodes.last; ) {
+  for (let bit = 0, nextCode = lzwCodes.end; nextCode <= lzwCodes.last;) {
     const width = Math.min(12, 32 - Math.clz32(nextCode + 1));
     if (bit + width > strip.length * 8) return true;
     const at = bit >>> 3;

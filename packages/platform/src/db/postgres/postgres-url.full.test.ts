@@ -3,7 +3,7 @@ import { execFileSync } from "node:child_process";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { isDatabaseUrl, parseDatabaseUrl } from "./postgres-url.ts";
 
@@ -44,7 +44,7 @@ test("remote connections verify TLS, and weaker settings are refused", (t) => {
   assert.throws(() => parseDatabaseUrl(`${host}?sslrootcert=/nowhere.pem`), refusal("USAGE_FILE"));
 });
 
-test("invalid addresses are refused without repeating the password", () => {
+test("invalid addresses are refused without repeating the password", async () => {
   for (const text of [
     "",
     "db.example",
@@ -66,7 +66,7 @@ test("invalid addresses are refused without repeating the password", () => {
     "",
   );
   const host = fc.constantFrom("db.example", "", "db.example:99999", "a b", "%zz");
-  fc.assert(
+  await fc.assert(
     fc.property(host, option, (host, option) => {
       try {
         parseDatabaseUrl(`postgres://notary:hunter2@${host}/a${option}`);

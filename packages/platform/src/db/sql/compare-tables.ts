@@ -38,7 +38,7 @@ export async function* readPages({ db, dialect }: Sql<AnyTables>, keyedTable: Ke
     });
     return rangeQueries.reverse();
   }
-  for (let queries = [baseQuery]; ; ) {
+  for (let queries = [baseQuery]; ;) {
     const page: AnyRow[] = [];
     for (const query of queries)
       if (page.length < pageSize) page.push(...(await limitRows(dialect, query, pageSize - page.length).execute()));

@@ -39,7 +39,7 @@ export function createBulkWriter<DB>(schema: DatabaseSchema<DB>, file: BulkFile)
     waitUntilIdle: writeLock.idle,
     async awaitReaders(timeoutMs) {
       const isWalLarge = (): boolean => fileSizeOf(`${file.path}-wal`) > maxWalBytes;
-      for (const deadline = performance.now() + timeoutMs; isWalLarge() && performance.now() < deadline; ) {
+      for (const deadline = performance.now() + timeoutMs; isWalLarge() && performance.now() < deadline;) {
         await thread.run("clear");
         if (isWalLarge()) await pause(200);
       }

@@ -80,7 +80,7 @@ function checkTable(db: DatabaseSync, table: string): string[] {
     );
   const nextPageQuery = preparePageQuery(`WHERE (${key.join()}) > (${key.map(() => "?").join()})`);
   type Page = [lacking: bigint | null, ...key: SQLInputValue[]][];
-  for (let page = preparePageQuery("").all() as unknown as Page; page.length > 0; ) {
+  for (let page = preparePageQuery("").all() as unknown as Page; page.length > 0;) {
     const [incompleteIndex] = page.find(([index]) => index !== null) ?? [];
     if (incompleteIndex !== undefined)
       return [`a row of ${table} is missing from index ${secondaryIndexes[Number(incompleteIndex)]?.name}`];

@@ -151,7 +151,7 @@ function readIndexHeader(indexFile: number): IndexHeader | undefined {
 
 /** Waits for a writer that is changing the header, which takes microseconds unless its process is suspended. */
 function readSettledSalt(indexFile: number): bigint {
-  for (const deadline = performance.now() + 2000; performance.now() < deadline; ) {
+  for (const deadline = performance.now() + 2000; performance.now() < deadline;) {
     const header = readIndexHeader(indexFile);
     if (header !== undefined) return header.salt;
   }

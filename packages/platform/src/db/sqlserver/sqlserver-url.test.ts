@@ -2,7 +2,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { isSqlServerUrl, parseSqlServerUrl } from "./sqlserver-url.ts";
 
@@ -84,7 +84,7 @@ test("remote connections verify TLS, and weaker settings are refused", (t) => {
   );
 });
 
-test("invalid addresses are refused without repeating the password", () => {
+test("invalid addresses are refused without repeating the password", async () => {
   for (const text of [
     "",
     "db.example",
@@ -97,7 +97,7 @@ test("invalid addresses are refused without repeating the password", () => {
     assert.throws(() => parseSqlServerUrl(text), refusal("USAGE"), text);
   }
   const ending = fc.constantFrom("?encrypt=false", "?encrypt=no", "?x=y", "/", "%", "?sslrootcert=/nowhere");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.stringMatching(/^[a-z]{8,12}$/), ending, (planted, end) => {
       try {
         parseSqlServerUrl(`sqlserver://u:${planted}@db.example/a${end}`);

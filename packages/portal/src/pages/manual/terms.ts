@@ -63,7 +63,7 @@ export const everydayWords: readonly string[] = [...stopWords, ...baseForms.keys
 export function termsOf(words: readonly string[]): string[] {
   const stems = words.map(stemOf);
   const terms: string[] = [];
-  for (let index = 0; index < words.length; ) {
+  for (let index = 0; index < words.length;) {
     const first = stems[index] ?? "";
     const phrase = phrases
       .get(first)

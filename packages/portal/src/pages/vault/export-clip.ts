@@ -2,6 +2,7 @@
 
 import { type Content, parseProofFile, type RecordingSpan } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
+import { withBlockCache } from "@attestry/core/internal/rendering";
 import { hashFile } from "../../hash/hash-file.ts";
 import { formatTimecode } from "../../parts/recording/positions.ts";
 import { readRange } from "../../verify/file-content.ts";
@@ -54,7 +55,7 @@ interface ClipContext {
 export async function exportClip(context: ClipContext, request: ClipRequest): Promise<ExportedClip> {
   const { object, signal } = context;
   const { clipRecording } = await import("@attestry/core/frames");
-  const fullContent = await openContent(context, object);
+  const fullContent = openContent(context, object);
   const clip = await clipRecording(
     ...narrowToRange(parseProofFile(request.proof), fullContent, request.range),
     request.range,
@@ -88,12 +89,7 @@ async function cutRoute(
   if (plan === undefined) return undefined;
   const { object } = routeFile;
   const name = stem + extensionOf(object.subject).toLowerCase();
-  const { content, proof } = await cutPositions(
-    routeFile,
-    await openContent(context, object),
-    plan.bytes,
-    context.signal,
-  );
+  const { content, proof } = await cutPositions(routeFile, openContent(context, object), plan.bytes, context.signal);
   const { files, otherVehicles } = await writeTrackViews({ name, content, proof });
   return {
     files: [{ name, content }, { name: `${name}.proof`, content: proof }, ...files],
@@ -104,8 +100,7 @@ async function cutRoute(
 
 const extensionOf = (name: string): string => name.slice(name.lastIndexOf("."));
 
-async function openContent({ purpose, signal }: ClipContext, object: VaultObject): Promise<Content> {
-  const { withBlockCache } = await import("@attestry/core/internal/rendering");
+function openContent({ purpose, signal }: ClipContext, object: VaultObject): Content {
   const url = contentUrlOf(object, purpose);
   return withBlockCache({ size: object.size, read: (from, to) => readRange(url, from, to, signal) });
 }

@@ -71,7 +71,7 @@ export function createReplayStore(): ReplayStore {
         sql.run`INSERT OR IGNORE INTO title VALUES (${register}, ${parcel.number}, ${number})`;
     },
     *listRecords(register) {
-      for (let after = ""; ; ) {
+      for (let after = ""; ;) {
         const rows = sql.all`SELECT * FROM record WHERE register = ${register} AND number > ${after} ORDER BY number LIMIT ${pageSize}`;
         if (rows.length === 0) return;
         yield rows.map(toRecord);
@@ -80,7 +80,7 @@ export function createReplayStore(): ReplayStore {
     },
     listTitles,
     *listParcels(register) {
-      for (let after = ""; ; ) {
+      for (let after = ""; ;) {
         const rows = sql.all`SELECT DISTINCT parcel FROM title WHERE register = ${register} AND parcel > ${after} ORDER BY parcel LIMIT ${pageSize}`;
         if (rows.length === 0) return;
         yield rows.map(({ parcel }) => [String(parcel), listTitles(register, String(parcel))] as const);

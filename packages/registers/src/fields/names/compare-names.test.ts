@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { namePairs, personArbitrary } from "../../../test-kit/name-pairs.ts";
 import { compareNames, parseName } from "./compare-names.ts";
@@ -27,12 +27,12 @@ for (const [match, pairs] of Object.entries(namePairs))
     assert.deepEqual(wrong, []);
   });
 
-test("the keys find every name that the comparison accepts", () => {
+test("the keys find every name that the comparison accepts", async () => {
   const property = fc.property(personArbitrary, fc.array(personArbitrary, { minLength: 10 }), (typed, others) => {
     for (const stored of [typed, ...others])
       assert.ok(compare(typed, stored) === undefined || isCandidate(typed, stored), `${typed} | ${stored}`);
   });
-  fc.assert(property, { numRuns: runs(2000) });
+  await fc.assert(property, { numRuns: runs(2000) });
 });
 
 test("the keys find a middle name by its initial, beside a surname that looks like an ending", () => {

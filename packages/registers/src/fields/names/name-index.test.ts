@@ -1,7 +1,7 @@
 // An index must find whatever a comparison with every name finds.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { inventName, namePairs, personArbitrary } from "../../../test-kit/name-pairs.ts";
 import { compareNames, parseName } from "./compare-names.ts";
@@ -18,11 +18,15 @@ const variantsArbitrary: fc.Arbitrary<string[]> = fc
     const separatorArbitrary = fc.constantFrom(" ", " ", ", ", "", "-", " and ");
     const changeArbitrary = fc.tuple(fc.constantFrom(99, 99, 99, 0, 1, 3, 7), separatorArbitrary);
     const variantArbitrary = fc
-      .tuple(fc.nat(words.length), fc.infiniteStream(changeArbitrary), fc.array(wordArbitrary, { maxLength: 1 }))
+      .tuple(
+        fc.nat(words.length),
+        fc.iterator(changeArbitrary, { minLength: Number.POSITIVE_INFINITY }),
+        fc.array(wordArbitrary, { maxLength: 1 }),
+      )
       .map(([start, changes, extraWords]) =>
         [...words.slice(start), ...words.slice(0, start), ...extraWords]
           .map((word) => {
-            const [length, separator] = changes.next().value;
+            const [length, separator] = changes.next().value!;
             return word.slice(0, length) + separator;
           })
           .join(""),
@@ -47,9 +51,11 @@ test("the indexes miss none of the known pairs, in either direction", () => {
   for (const pair of Object.values(namePairs).flat()) assertFindsEveryMatch(pair);
 });
 
-test("the indexes miss no match among a name's variants, or among similar people", () => {
+test("the indexes miss no match among a name's variants, or among similar people", async () => {
   const peopleArbitrary = fc.array(personArbitrary, { minLength: 12, maxLength: 12 });
-  fc.assert(fc.property(fc.oneof(variantsArbitrary, peopleArbitrary), assertFindsEveryMatch), { numRuns: runs(3000) });
+  await fc.assert(fc.property(fc.oneof(variantsArbitrary, peopleArbitrary), assertFindsEveryMatch), {
+    numRuns: runs(3000),
+  });
 });
 
 test("among a thousand other people, they suggest only the one who matches", () => {

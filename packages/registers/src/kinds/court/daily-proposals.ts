@@ -26,7 +26,7 @@ export function createOrderProposer(context: RegisterContext): () => Promise<voi
     if (!freezesLinks(rules)) return;
     const run = `${formatLocalDay(context.now(), context.timeZone ?? "UTC")} ${rules.hash}`;
     if (lastRunByRegister.get(register) === run) return;
-    for (let after: string | undefined = ""; after !== undefined; ) {
+    for (let after: string | undefined = ""; after !== undefined;) {
       const { records, nextCursor } = await reader.scanRecords(register, after, pageSize);
       for (const order of records) {
         await proposeClosing(context, order);

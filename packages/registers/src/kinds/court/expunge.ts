@@ -74,7 +74,7 @@ export function startExpunger(
   async function sweep(): Promise<void> {
     isSwept = false;
     for (const register of ruleBook.registers.filter(canExpunge))
-      for (let after: string | undefined = ""; after !== undefined && !isClosed; ) {
+      for (let after: string | undefined = ""; after !== undefined && !isClosed;) {
         const { records, nextCursor } = await reader.scanRecords(register, after, pageSize);
         for (const record of records) if (isExpunged(ruleBook.current(register).rules, record)) await attempt(record);
         after = nextCursor;

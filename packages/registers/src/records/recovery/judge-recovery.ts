@@ -23,8 +23,7 @@ export const noticeSeconds: number = 30 * 86_400;
 const graceSeconds = 30 * 86_400;
 
 export type RecoveryGround =
-  | { readonly kind: "holder" | "key" }
-  | { readonly kind: "announcement"; readonly announcement: Announcement };
+  { readonly kind: "holder" | "key" } | { readonly kind: "announcement"; readonly announcement: Announcement };
 
 export interface KeyReplacement {
   readonly current: Rules;

@@ -251,7 +251,7 @@ function readEntryLists(segment: Segment, condition: KeyCondition): Buffer[] {
 }
 
 function listContains(list: Buffer, entry: number): boolean {
-  for (let [low, high] = [0, list.length / bytesPerEntry]; low < high; ) {
+  for (let [low, high] = [0, list.length / bytesPerEntry]; low < high;) {
     const middle = (low + high) >>> 1;
     const middleEntry = list.readUIntBE(middle * bytesPerEntry, bytesPerEntry);
     if (middleEntry === entry) return true;

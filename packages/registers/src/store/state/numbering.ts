@@ -57,7 +57,7 @@ export async function findNextNumber(
 ): Promise<number> {
   const highestStored = await selectMax(store, "applications", "number", { register });
   const highestUnsigned = (await reader.hasUnsignedApplication(register, highestStored)) ? highestStored : 0;
-  for (let number = Math.max(highestUnsigned, lastSkipped) + 1; ; ) {
+  for (let number = Math.max(highestUnsigned, lastSkipped) + 1; ;) {
     // Read before `lastApplicationNumber`, so that an application which enters the log meanwhile is not missed.
     const isTaken = await reader.hasUnsignedApplication(register, number);
     const highestLogged = await reader.lastApplicationNumber(register);

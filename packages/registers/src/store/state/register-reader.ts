@@ -167,7 +167,7 @@ export function createReader(
   }
 
   async function countMissingRecords(register: string): Promise<number> {
-    for (let previousCount: number | undefined; ; ) {
+    for (let previousCount: number | undefined; ;) {
       const rowCount = await countRows(store, "records", { register });
       const { recordCount } = await readTally(prover, register);
       if (rowCount >= recordCount) return 0;
@@ -191,7 +191,7 @@ export function createReader(
     async filterRecords(register, predicate) {
       const matches = [] as Proved<RecordState>[];
       const checkedNumbers = new Set<string>();
-      for (let after: string | undefined = ""; after !== undefined; ) {
+      for (let after: string | undefined = ""; after !== undefined;) {
         const { records, nextCursor }: RecordPage = await readPage(register, after, pageSize);
         for (const { number } of records) checkedNumbers.add(number);
         matches.push(...records.filter(predicate));
@@ -219,7 +219,7 @@ export function createReader(
     async listApplications(register, filter, limit) {
       const { record, state } = filter;
       const applications: Proved<RegisterApplication>[] = [];
-      for (let { before } = filter; applications.length < limit; ) {
+      for (let { before } = filter; applications.length < limit;) {
         const numbers = (await listApplications(store, register, { ...filter, before }, limit)).map(
           (row) => row.number,
         );

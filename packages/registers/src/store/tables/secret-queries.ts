@@ -85,7 +85,7 @@ const pageSize = 1000;
 async function reencryptPermanentSecrets(sql: RegisterSql, { reencrypt }: KeyReplacement): Promise<number> {
   const baseQuery = sql.db.selectFrom("secrets").select(["digest", "sealed"]).orderBy("digest");
   let lastDigest: Uint8Array | undefined;
-  for (let count = 0; ; ) {
+  for (let count = 0; ;) {
     const page = await limitRows(
       sql.dialect,
       lastDigest ? baseQuery.where("digest", ">", lastDigest) : baseQuery,

@@ -38,7 +38,7 @@ export function createUnfinishedAudits(
   const lock = createLock();
 
   async function findStart(): Promise<RecordedAction | undefined> {
-    for (let page = await actions.list(undefined, 100); page.length > 0; ) {
+    for (let page = await actions.list(undefined, 100); page.length > 0;) {
       const found = page.find(({ action }) => action === "audit-started" || action === "audit-ended");
       if (found !== undefined) return found.action === "audit-started" ? found : undefined;
       page = await actions.list(page.at(-1)?.sequence, 100);

@@ -159,7 +159,7 @@ export async function restoreFiles(
     await forEachConcurrently(chunks.entries(), async ([index, name]) => {
       const content = await repository.read(name);
       if (content === undefined) return void damage.push({ name, path, offset: index * chunkBytes });
-      for (let offset = 0; offset < content.length; )
+      for (let offset = 0; offset < content.length;)
         offset += (await file.write(content, offset, content.length - offset, index * chunkBytes + offset))
           .bytesWritten;
     });

@@ -7,7 +7,7 @@ import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { encodeCbor, parseStatement } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import type { FastifyInstance, InjectOptions } from "fastify";
 import { pino } from "pino";
 import { runs } from "../../../../core/test-kit/runs.ts";
@@ -68,7 +68,7 @@ async function sendAll<T>(
   count: number,
 ): Promise<void> {
   const perRun = 20;
-  const property = fc.asyncProperty(fc.array(arbitrary, { minLength: perRun, maxLength: perRun }), async (values) => {
+  const property = fc.property(fc.array(arbitrary, { minLength: perRun, maxLength: perRun }), async (values) => {
     await Promise.all(values.map((value) => send(toRequest(value))));
   });
   await fc.assert(property, { numRuns: runs(count / perRun) });

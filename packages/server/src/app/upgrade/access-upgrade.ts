@@ -198,7 +198,7 @@ async function logSharedActions(
   actions: ActionLog,
   now: number,
 ): Promise<void> {
-  for (let remaining = await findUnsharedActions(history, notaryState); remaining.length > 0; ) {
+  for (let remaining = await findUnsharedActions(history, notaryState); remaining.length > 0;) {
     const statedFacts = remaining.splice(0, sharedBatchSize).map((subject) => createRevocationFact(subject, now));
     try {
       const facts = { actions: statedFacts.length };

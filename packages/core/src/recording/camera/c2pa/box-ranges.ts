@@ -31,7 +31,7 @@ export async function readBoxRanges(
 
 /** Yields the boxes in a range of the file one by one, up to the first incomplete box. */
 export async function* walkBoxRanges(content: Content, start: number, end: number): AsyncGenerator<BoxRange> {
-  for (let from = start; from < end; ) {
+  for (let from = start; from < end;) {
     const header = readBoxHeader(await content.read(from, Math.min(from + maxBoxHeaderLength, end)));
     const to = header && (header.length === 0 ? end : from + header.length);
     if (header === undefined || to === undefined || to > end) break;

@@ -57,7 +57,7 @@ export function cborIn({ boxes, label }: Superbox): Uint8Array {
 
 function parseBoxes(body: Uint8Array): Box[] {
   const boxes: Box[] = [];
-  for (let offset = 0; offset < body.length; ) {
+  for (let offset = 0; offset < body.length;) {
     const header = readBoxHeader(body.subarray(offset, offset + 16));
     if (header === undefined || header.length < header.header || offset + header.length > body.length)
       throw malformedEvidence("A box is cut off.");

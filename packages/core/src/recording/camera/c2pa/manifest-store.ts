@@ -88,7 +88,7 @@ async function findStoreInJpeg(content: Content): Promise<ManifestStore | undefi
   const parts: { readonly from: number; readonly to: number; readonly body: Uint8Array }[] = [];
   let storeBoxId: string | undefined;
   let segmentCount = 0;
-  for (let from = 2; from + 4 <= content.size; ) {
+  for (let from = 2; from + 4 <= content.size;) {
     const [marker = 0, kind = 0, high = 0, low = 0] = await content.read(from, from + 4);
     if (++segmentCount > maxSegments) throw malformedEvidence(`The file has more than ${maxSegments} segments.`);
     if (marker === 0xff && kind === 0xff) {

@@ -25,7 +25,7 @@ export async function doSamplesFillMediaData(content: Content, roots: readonly B
   if (tracks === undefined) return false;
   const nextSampleIndexes = tracks.map(() => 0);
   for (const { from, headerLength, to } of roots.filter(({ type }) => type === "mdat"))
-    for (let offset = from + headerLength; offset !== to; ) {
+    for (let offset = from + headerLength; offset !== to;) {
       const track = tracks.findIndex((samples, index) => samples[nextSampleIndexes[index] ?? 0]?.offset === offset);
       const sample = tracks[track]?.[nextSampleIndexes[track] ?? 0];
       if (sample === undefined || offset + sample.size > to) return false;

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { concatBytes } from "@attestry/core";
-import fc from "fast-check";
+import * as fc from "fast-check";
 import { checkWholeLog } from "../../../../test-kit/log/check-whole-log.ts";
 import { appendEntries, nextBatch } from "../../../../test-kit/log/log-store.contract.ts";
 import { origin, sampleEntries, temporaryFolder } from "../../../../test-kit/log/sample-log.ts";
@@ -24,7 +24,7 @@ test("a batch reaches the thread unchanged", async (t) => {
   const store = openSqliteStore({ folder: temporaryFolder(t), origin });
   t.after(() => store.close());
   const { tiles, head } = await nextBatch(store, sampleEntries(300));
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(entry, { maxLength: 20 }), fc.nat(), (entries, expectedSize) => {
       const batch = { expectedSize, entries, tiles, head };
       const packed = packBatch(batch);

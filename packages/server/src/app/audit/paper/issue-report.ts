@@ -96,7 +96,7 @@ async function readProfiles(registers: Registers, names: readonly string[]): Pro
 /** The entry of the newest audit's end, if it has this report's hash. The report's file could have been replaced. */
 async function findResultEntry(actions: ReportDeps["actions"], report: AuditReport): Promise<number | undefined> {
   const startedAt = Date.parse(report.startedAt) / 1000;
-  for (let page = await actions.list(undefined, 100); page.length > 0; ) {
+  for (let page = await actions.list(undefined, 100); page.length > 0;) {
     const ending = page.find(({ action }) => action === "audit-ended");
     if (ending !== undefined)
       return ending.facts["report"] === encodeHex(sha256(encodeUtf8(JSON.stringify(report))))

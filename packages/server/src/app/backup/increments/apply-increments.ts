@@ -50,7 +50,7 @@ export async function applyIncrements(
         damage = damage.filter((chunk) => chunk.path !== path || !isReplaced(chunk.offset));
         change(path, (file) => {
           for (const { offset, bytes } of patches)
-            for (let done = 0; done < bytes.length; )
+            for (let done = 0; done < bytes.length;)
               done += writeSync(file, bytes, done, bytes.length - done, offset + done);
         });
       }

@@ -107,7 +107,7 @@ export function encodePatch({ path, offset, bytes }: Patch): Uint8Array[] {
 /** @param part decrypted, and thereby authenticated */
 export function* decodePatches(part: Uint8Array): Generator<Patch> {
   const buffer = Buffer.from(part.buffer, part.byteOffset, part.length);
-  for (let position = 0; position < buffer.length; ) {
+  for (let position = 0; position < buffer.length;) {
     const start = position + patchHeaderBytes + buffer.readUInt16BE(position);
     const end = start + buffer.readUInt32BE(position + 8);
     const path = buffer.toString("utf8", position + patchHeaderBytes, start);

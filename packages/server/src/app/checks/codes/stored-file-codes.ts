@@ -2,8 +2,7 @@
 import { type CodeDefinition, fail, warn } from "@attestry/notary/internal/feature";
 
 export type StoredFileCode =
-  | `erasure-${"held" | "in-case" | "copy-kept" | "part-kept" | "failed"}`
-  | "files-unassigned";
+  `erasure-${"held" | "in-case" | "copy-kept" | "part-kept" | "failed"}` | "files-unassigned";
 
 const unfinished = (obstacle: string, advice: string): CodeDefinition =>
   fail("an erasure has not finished", ({ about, names = [], problem }) => [

@@ -53,7 +53,7 @@ async function* listDocumentClaims({ reader, gaps }: ReadContext, register: stri
 async function* listScanClaims(context: ReadContext, register: string): AsyncGenerator<Claims> {
   const { reader, ruleBook } = context;
   if (!ruleBook.history(register).some(({ rules }) => rules.kind === "recorder")) return;
-  for (let after: string | undefined = ""; after !== undefined; ) {
+  for (let after: string | undefined = ""; after !== undefined;) {
     const { records, damagedNumbers, nextCursor } = await reader.scanRecords(register, after, batchSize);
     yield* damagedNumbers.map(() => "damaged" as const);
     for (const record of records) {
