@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { provider } from "#crypto";
 import { signer } from "../../../test-kit/register-people.ts";
-import { decodeBase64Url, encodeBase64Url, encodeHex } from "../../bytes.ts";
+import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/cose-key.ts";
 import { claimsOf, discloseOnly, issueCredential, readCredential, signedPart } from "./index.ts";
 
@@ -62,4 +62,17 @@ test("a signature that could not be checked is not called forged", async (t) => 
   const failure = new TypeError("Failed to fetch dynamically imported module");
   t.mock.method(provider, "verifySignature", () => Promise.reject(failure));
   await assert.rejects(readCredential(whole), (error) => error === failure);
+});
+
+test("a credential whose header has an unknown critical member is too new, unless it is forged", async () => {
+  const whole = await issueCredential({ ...about, claims: claimsOf(birth) }, notary);
+  const [header = "", body = "", signature = "", ...disclosures] = whole.split(/[.~]/);
+  const members = JSON.parse(new TextDecoder().decode(decodeBase64Url(header)));
+  const signed = `${encodeBase64Url(encodeUtf8(JSON.stringify({ ...members, crit: ["x"], x: 1 })))}.${body}`;
+  const readWith = (signature: string) => readCredential([`${signed}.${signature}`, ...disclosures].join("~"));
+
+  await assert.rejects(readWith(encodeBase64Url(await notary.sign(encodeUtf8(signed)))), {
+    code: "UNSUPPORTED_FORMAT",
+  });
+  await assert.rejects(readWith(signature), { code: "VERIFY_SIGNATURE" });
 });

@@ -143,26 +143,19 @@ export interface ProvedCredential {
 /** As `readCredential`, but also returns a credential that is too new. */
 export async function proveCredential(text: string): Promise<ProvedCredential> {
   if (!isCredential(text)) throw malformedCredential("It is not an SD-JWT.");
-  const [encodedHeader = ""] = text.split(".");
+  const [encodedHeader = "", body = "", signature = ""] = text.split(/[.~]/);
   const { typ, jwk, alg, crit } = parseJwtPart(encodedHeader);
   if (typ !== credentialType) throw malformedCredential(`It is a "${String(typ)}", not a "${credentialType}".`);
   const key = keyOfJwk(jwk);
   if (alg !== key.algorithm) throw malformedCredential("Its signature algorithm does not match its key.");
   await checkHolderBinding(text, {});
-  let isSigned = false;
-  let signatureCheck: Promise<boolean> | undefined;
-  const sdJwt = new SdJwtInstance<JwtPayload>({
-    hasher,
-    async verifier(data, signature) {
-      signatureCheck = verifySignature(key, encodeUtf8(data), decodeBase64Url(signature));
-      isSigned = await signatureCheck;
-      return isSigned;
-    },
-  });
+  if (!(await verifySignature(key, encodeUtf8(`${encodedHeader}.${body}`), decodeBase64Url(signature))))
+    throw new AttestryError("VERIFY_SIGNATURE", "The credential's signature is not its issuer's.");
+
   try {
-    // Validity times are not checked against the local clock, which may be wrong; the log proves the time.
-    const { payload } = await sdJwt.verify(stripKeyBinding(text), { skewSeconds: Number.MAX_SAFE_INTEGER });
-    const [, body = ""] = text.split(".");
+    // The library's own `verify` would refuse a header with `crit`, and compare times with the local clock. That clock
+    // may be wrong; the log proves the time.
+    const payload = (await new SdJwtInstance({ hasher }).getClaims(stripKeyBinding(text))) as JwtPayload;
     const signedPayload = parseJwtPart(body);
     const claims = parseUnproven("credential", () => parseClaims(payload));
     return {
@@ -173,12 +166,9 @@ export async function proveCredential(text: string): Promise<ProvedCredential> {
         claims.unknownFeature,
     };
   } catch (cause) {
-    await signatureCheck; // throws when the check could not run, which says nothing about the credential
     if (cause instanceof AttestryError) throw cause;
     const message = "The credential was changed: a part of it is not what its issuer signed.";
-    throw isSigned
-      ? new AttestryError("VERIFY_SIGNATURE", message, { cause })
-      : new AttestryError("VERIFY_SIGNATURE", "The credential's signature is not its issuer's.", { cause });
+    throw new AttestryError("VERIFY_SIGNATURE", message, { cause });
   }
 }
 
