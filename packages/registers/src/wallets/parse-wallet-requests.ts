@@ -47,8 +47,10 @@ async function mapOauthErrors<T>(read: () => T | Promise<T>): Promise<T> {
 /** The pre-authorized code in a token request (§6.1). @throws as `createOauthError` */
 export async function parseTokenRequest(form: Record<string, string>, url: string): Promise<string> {
   const request = { method: "POST", url, headers: new Headers() } as const;
+  // A parameter without a value counts as omitted (RFC 6749 §3.2).
+  const accessTokenRequest = Object.fromEntries(Object.entries(form).filter(([, value]) => value !== ""));
   const { grant } = await mapOauthErrors(() =>
-    authorizationServer.parseAccessTokenRequest({ accessTokenRequest: form, request }),
+    authorizationServer.parseAccessTokenRequest({ accessTokenRequest, request }),
   );
   if (grant.grantType === preAuthorizedGrant) return grant.preAuthorizedCode;
   throw createOauthError("unsupported_grant_type", "Only pre-authorized codes are accepted.");
@@ -75,7 +77,7 @@ export async function parseCredentialRequest(body: unknown, metadata: object): P
   const [jwt, ...extraProofs] = proofs?.jwt ?? [];
   if (jwt === undefined || extraProofs.length > 0)
     throw createOauthError("invalid_proof", "Send one proof of the type jwt.");
-  // A wallet's clock may be wrong. The nonce shows that the proof is fresh.
+  // The times in a proof are not checked, because a wallet's clock may be wrong. The nonce shows that it is fresh.
   const { payload, signer } = await mapOauthErrors(() =>
     issuer.verifyCredentialRequestJwtProof({ issuerMetadata, jwt, allowedSkewInSeconds: Number.MAX_SAFE_INTEGER }),
   );

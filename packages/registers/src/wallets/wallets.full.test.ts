@@ -121,6 +121,8 @@ test("a person's wallet gets a credential once, and its status follows the recor
     const form = "application/x-www-form-urlencoded";
     assert.equal(await post("/wallet/credential", "application/json", "{}"), "401 invalid_token");
     assert.equal(await post("/wallet/token", form, "grant_type=password"), "400 unsupported_grant_type");
+    const grant = "grant_type=urn:ietf:params:oauth:grant-type:pre-authorized_code&pre-authorized_code=unknown";
+    assert.equal(await post("/wallet/token", form, `${grant}&scope=&code_verifier=`), "400 invalid_grant");
     assert.equal(await post("/wallet/token", "application/json", "null"), "400 invalid_request");
     const flood = await Promise.all(Array.from({ length: 90 }, () => post("/wallet/token", form, "")));
     assert.deepEqual([...new Set(flood)].sort(), ["400 invalid_request", "429 temporarily_unavailable"]);
