@@ -25,7 +25,7 @@ test("Latin with all its marks, Greek and Cyrillic can be copied, under the agen
   const text = textOf(pdf);
   for (const name of [...builtInNames, "Zoë [U+202E][U+1F600]", "Kent County Register of Deeds & Births"])
     assert.ok(text.includes(name), name);
-  assert.match(Buffer.from(pdf).toString("latin1"), /<rdf:li>Kent County Register of Deeds &#38; Births</);
+  assert.match(Buffer.from(pdf).toString("latin1"), /<rdf:li>Kent County Register of Deeds &amp; Births</);
   assert.match(poppler("pdfimages", pdf, "-list", "-"), /\bimage\b/);
 });
 

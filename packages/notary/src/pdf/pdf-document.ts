@@ -1,5 +1,5 @@
 /**
- * Accessible, archivable pages with pdfkit 0.20: tagged, with language and title, every font embedded, a colour profile
+ * Accessible, archivable pages with pdfkit: tagged, with language and title, every font embedded, a colour profile
  * and XMP metadata, as PDF/A-2a (ISO 19005-2) and PDF/UA-1 (ISO 14289-1) require; `npm run interop` validates both with
  * veraPDF. Letter size, with margins that also fit A4 paper.
  */
@@ -127,32 +127,12 @@ export async function createPdfDocument({
   };
   const doc = createMultiscriptDocument(options, await loadFontsAddOn());
   (doc as DocumentWithMetadata).appendXML(uaIdentification);
-  escapeMetadata(doc as DocumentWithMetadata);
   for (const [name, address] of Object.entries(fonts)) doc.registerFont(name, fileURLToPath(address));
   return doc;
 }
 
-/** Members of pdfkit 0.20 that are missing from its type declarations. */
-type DocumentWithMetadata = PdfKitDocument & { appendXML(xml: string): void; _addInfo(): void };
-
-/**
- * Escapes title, author and subject in the XMP metadata. pdfkit does not, so "Births & Deaths" would be invalid XML.
- */
-function escapeMetadata(doc: DocumentWithMetadata): void {
-  const addInfo = doc._addInfo.bind(doc);
-  const escapeXml = (text = ""): string => text.replaceAll(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
-  doc._addInfo = () => {
-    const { info } = doc;
-    doc.info = {
-      ...info,
-      Title: escapeXml(info.Title),
-      Author: escapeXml(info.Author),
-      Subject: escapeXml(info.Subject),
-    };
-    addInfo();
-    doc.info = info;
-  };
-}
+/** A member of pdfkit that is missing from its type declarations. */
+type DocumentWithMetadata = PdfKitDocument & { appendXML(xml: string): void };
 
 /**
  * XMP metadata that declares the file to be PDF/UA-1 (ISO 14289-1 clause 5). It also describes the property that it
