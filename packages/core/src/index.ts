@@ -200,6 +200,7 @@ export type { RecipeEdit } from "./recording/redaction-edits.ts";
 export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/redaction-recipe.ts";
 export type { RecordingSpan, RecordingSpan as Span, SegmentsReport } from "./recording/segment-differences.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/renewal-rule.ts";
+export { type ReceiptEncoder, receiptEncoder } from "./statement/batch-encoders.ts";
 export { entryHashes } from "./statement/entry-hashes.ts";
 export type { InheritedEvidence } from "./statement/inherited-evidence.ts";
 export {
@@ -217,9 +218,7 @@ export {
   parseReceipt,
   type Receipt,
   type ReceiptClaims,
-  type ReceiptEncoder,
   type ReceiptParts,
-  receiptEncoder,
   receiptRoot,
   receiptToBeSigned,
   type TreeEvidence,

@@ -26,14 +26,13 @@ import { parseCheckpoint } from "../note/checkpoint.ts";
 import { checkNote, parseNote } from "../note/note.ts";
 import type { QuotedCheckpoint } from "../note/quoted-checkpoint.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
-import { createProofFileWriter, type WriteProofFile } from "../statement/proof-file.ts";
 import {
-  parseReceipt,
-  type Receipt,
+  createProofFileWriter,
   type ReceiptEncoder,
   receiptEncoder,
-  receiptToBeSigned,
-} from "../statement/receipt.ts";
+  type WriteProofFile,
+} from "../statement/batch-encoders.ts";
+import { parseReceipt, type Receipt, receiptToBeSigned } from "../statement/receipt.ts";
 import { parseStatementEnvelope } from "../statement/signed-header.ts";
 import { statementFromSign1 } from "../statement/statement.ts";
 import { parseEvidence } from "../statement/statement-evidence.ts";

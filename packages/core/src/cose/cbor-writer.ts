@@ -142,18 +142,6 @@ export class CborWriter {
   }
 }
 
-/**
- * The bytes before and after one byte string in an encoding, for writing many encodings that differ only in that
- * string. The string must not be nested in another byte string, whose length would then vary too.
- */
-export function encodePrefixAndSuffix(encode: (string: Uint8Array) => Uint8Array): readonly [Uint8Array, Uint8Array] {
-  // The two encodings first differ where the byte string begins.
-  const withEmpty = encode(new Uint8Array());
-  const withOneByte = encode(new Uint8Array(1));
-  const offset = withEmpty.findIndex((byte, i) => byte !== withOneByte[i]);
-  return [withEmpty.subarray(0, offset), withEmpty.subarray(offset + headLength(0))];
-}
-
 /** The length in bytes of an item's head with this `argument`. */
 export function headLength(argument: number): number {
   if (argument < 24) return 1;

@@ -7,17 +7,8 @@
 
 import { isEvidenceNamed } from "../attestation/evidence-bundle.ts";
 import { equalBytes } from "../bytes.ts";
-import {
-  asArray,
-  asBytes,
-  type CborKey,
-  type CborMap,
-  type CborValue,
-  type CborWriter,
-  encodeCbor,
-  encodePrefixAndSuffix,
-} from "../cose/cbor.ts";
-import { coseSign1Tag, type Sign1 } from "../cose/sign1.ts";
+import { asArray, asBytes, type CborKey, type CborMap, type CborValue, encodeCbor } from "../cose/cbor.ts";
+import type { Sign1 } from "../cose/sign1.ts";
 import { AttestryError } from "../errors.ts";
 import { leafHash } from "../merkle/hash.ts";
 import { type QuotedCheckpoint, quotedCheckpointToCbor } from "../note/quoted-checkpoint.ts";
@@ -104,29 +95,6 @@ export function encodeProofFile(input: ProofFileParts): Uint8Array {
 export function withStatusProof(proof: Uint8Array, status: Uint8Array): Uint8Array {
   const sign1 = readStatementEnvelope(proof, code);
   return withUnprotected(readStatement(sign1), new Map(sign1.unprotected).set(headerLabels.status, status));
-}
-
-/**
- * Writes a proof file with a single receipt, in the same bytes as `encodeProofFile`. `writeReceipt` must write the
- * receipt as a byte string.
- */
-export type WriteProofFile = (writer: CborWriter, statement: Sign1, writeReceipt: (writer: CborWriter) => void) => void;
-
-/** Returns a writer for many proof files with the same evidence, which is encoded only once. */
-export function createProofFileWriter(evidence: Evidence): WriteProofFile {
-  const [prefix, suffix] = encodePrefixAndSuffix((receipt) =>
-    encodeCbor(encodeEvidence(evidence).set(headerLabels.receipts, [receipt])),
-  );
-  return (writer, { protectedBytes, payload, signature }, writeReceipt) => {
-    writer.head(6, coseSign1Tag);
-    writer.head(4, 4);
-    writer.string(protectedBytes);
-    writer.encoded(prefix);
-    writeReceipt(writer);
-    writer.encoded(suffix);
-    writer.item(payload);
-    writer.string(signature);
-  };
 }
 
 /**

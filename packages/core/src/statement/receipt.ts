@@ -14,11 +14,8 @@ import {
   asText,
   type CborMap,
   type CborValue,
-  CborWriter,
   decodeCbor,
   encodeCbor,
-  encodePrefixAndSuffix,
-  headLength,
 } from "../cose/cbor.ts";
 import { algorithmFromCose, coseAlgorithm } from "../cose/cose-key.ts";
 import { critLabel, encodeSign1, parseSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
@@ -26,7 +23,6 @@ import type { Algorithm, PublicKey } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { ifValid } from "../fallback.ts";
 import { rootFromInclusion } from "../merkle/check-proof.ts";
-import { hashLength } from "../merkle/hash.ts";
 import { isRehearsalOrigin } from "../note/rehearsal-origin.ts";
 import { parseVerifierKey } from "../note/vkey.ts";
 import { isAllVisible } from "../text/invisible-characters.ts";
@@ -124,70 +120,12 @@ export function encodeReceipt(parts: ReceiptParts): Uint8Array {
   return encodeWithInclusion(parts, encodeCbor([parts.size, parts.index, [...parts.path]]));
 }
 
-type SharedReceiptFields = Omit<ReceiptParts, "index" | "path">;
+export type SharedReceiptFields = Omit<ReceiptParts, "index" | "path">;
 
-function encodeWithInclusion(parts: SharedReceiptFields, inclusion: Uint8Array): Uint8Array {
+export function encodeWithInclusion(parts: SharedReceiptFields, inclusion: Uint8Array): Uint8Array {
   const unprotected: CborMap = new Map([[headerLabels.vdp, new Map([[inclusionLabel, [inclusion]]])]]);
   addTreeEvidence(unprotected, parts);
   return encodeSign1({ protectedBytes: parts.protectedBytes, unprotected, payload: null, signature: parts.signature });
-}
-
-/** Makes the receipts of one head. */
-export interface ReceiptEncoder {
-  encode(index: number, path: readonly Uint8Array[]): Uint8Array;
-  /** One receipt for each index and its path. They are views of one buffer, which costs less than a buffer for each. */
-  encodeAll(indexes: readonly number[], paths: readonly (readonly Uint8Array[])[]): Uint8Array[];
-  /** Writes the receipt as a byte string. */
-  write(writer: CborWriter, index: number, path: readonly Uint8Array[]): void;
-}
-
-/** Encodes many receipts of one tree head as `encodeReceipt` does; the parts that they share are encoded once. */
-export function receiptEncoder(parts: SharedReceiptFields): ReceiptEncoder {
-  const { size } = parts;
-  const [prefix, suffix] = encodePrefixAndSuffix((inclusion) => encodeWithInclusion(parts, inclusion));
-
-  function proofLength(index: number, { length }: readonly Uint8Array[]): number {
-    const hashesLength = length * (headLength(hashLength) + hashLength);
-    return headLength(3) + headLength(size) + headLength(index) + headLength(length) + hashesLength;
-  }
-
-  function receiptLength(proofBytes: number): number {
-    return prefix.length + headLength(proofBytes) + proofBytes + suffix.length;
-  }
-
-  function write(writer: CborWriter, index: number, path: readonly Uint8Array[]): void {
-    writer.encoded(prefix);
-    writer.head(2, proofLength(index, path));
-    writer.head(4, 3);
-    writer.item(size);
-    writer.item(index);
-    writer.head(4, path.length);
-    for (const hash of path) writer.string(hash);
-    writer.encoded(suffix);
-  }
-
-  const encodeAll: ReceiptEncoder["encodeAll"] = (indexes, paths) => {
-    const pathAt = (position: number): readonly Uint8Array[] => paths[position] as readonly Uint8Array[];
-    const length = indexes.reduce(
-      (sum, index, position) => sum + receiptLength(proofLength(index, pathAt(position))),
-      0,
-    );
-    const writer = new CborWriter(length);
-    return indexes.map((index, position) => {
-      const start = writer.length;
-      write(writer, index, pathAt(position));
-      return writer.bytes.subarray(start, writer.length);
-    });
-  };
-
-  return {
-    encode: (index, path) => encodeAll([index], [path])[0] as Uint8Array,
-    encodeAll,
-    write(writer, index, path) {
-      writer.head(2, receiptLength(proofLength(index, path)));
-      write(writer, index, path);
-    },
-  };
 }
 
 /** The same receipt with other evidence beside it, e.g. a checkpoint that was cosigned since. */
