@@ -62,6 +62,7 @@ const magickLicenses: Readonly<Record<string, string>> = {
   webp: "BSD-3-Clause",
   xml: "MIT",
   zlib: "Zlib",
+  zstd: "BSD-3-Clause",
 };
 
 /** Scanners know these two, which see every scan, by their CPE. */
