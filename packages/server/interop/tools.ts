@@ -68,7 +68,7 @@ export async function javaTools(folder: string): Promise<Toolset> {
   return { commandOf: (tool) => ["java", ...javaOptions, "-cp", classes, tool] };
 }
 
-export const generatorVersion = "7.29.0";
+export const generatorVersion = "7.27.0";
 
 /** OpenAPI Generator, from Maven Central. Its tool `mvn` is Maven, which builds the client that it writes for Java. */
 export async function generatorTools(folder: string): Promise<Toolset> {

@@ -37,7 +37,8 @@ def make(certificate):
     page = Image.new("L", (850, 1100), 250)
     ImageDraw.Draw(page).text((100, 100), "Warranty Deed", font_size=60)
     page.save("scan.pdf", resolution=100)
-    table = Path("scan.pdf").read_bytes().replace(b"65536 f", b"65535 f")  # a mistake of Pillow that pyHanko refuses
+    # pyHanko refuses these two mistakes of Pillow.
+    table = Path("scan.pdf").read_bytes().replace(b"65536 f", b"65535 f").replace(b"/Size 6", b"/Size 7")
     Path("scan.pdf").write_bytes(table)
     streams = io.BytesIO()
     copy_into_new_writer(PdfFileReader(io.BytesIO(table)), {"stream_xrefs": True}).write(streams)
