@@ -28,9 +28,10 @@ const notBundled = [
   ...["openapi-types", "@types/dom-mediacapture-transform", "@types/dom-webcodecs", "@types/emscripten"], // only types
   "saxen", // read-excel-file imports its own fork
   // The parts of libraries that import these are not used.
-  ...["@scure/bip32", "@scure/bip39", "buffer", "isows", "lit", "ox", "parsedbf", "pino-abstract-transport"],
+  ...["@scure/bip32", "@scure/bip39", "isows", "lit", "ox", "parsedbf", "pino-abstract-transport"],
   ...["real-require", "require-from-string", "unzipper-esm", "worker-f", "ws"],
-  ...["@noble/post-quantum > @noble/ciphers", "unicode-trie > pako"], // other libraries bring other versions
+  "fontkit > brotli", // on Node, fontkit uses zlib
+  "@noble/post-quantum > @noble/ciphers", // other libraries bring other versions
 ];
 
 const readManifest = (path: string): Manifest => JSON.parse(readFileSync(path, "utf8")) as Manifest;
