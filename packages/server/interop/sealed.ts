@@ -87,7 +87,7 @@ async function ask(command: readonly string[], expected: readonly (readonly [str
 const askPyHanko: Look = async (pdfs, commandOf) => {
   const expected = expectedOf(pdfs, { ours: "valid stamped", judges: "valid" });
   await ask([...commandOf("signed_pdfs.py"), "check", pdfs.roots.join(",")], [...expected, [pdfs.changed, "INVALID…"]]);
-  return `${expected.length} files; one with a changed byte is refused`;
+  return `${expected.length} files, without the seal's comments; one with a changed byte is refused`;
 };
 
 const askDss: Look = async (pdfs, commandOf) => {

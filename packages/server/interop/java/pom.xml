@@ -17,37 +17,37 @@
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-pades-pdfbox</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-asic-cades</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-validation</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-policy-jaxb</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-utils-apache-commons</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-cms-object</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
     <dependency>
       <groupId>eu.europa.ec.joinup.sd-dss</groupId>
       <artifactId>dss-crl-parser-stream</artifactId>
-      <version>6.5.2</version>
+      <version>6.4</version>
     </dependency>
   </dependencies>
 </project>

@@ -1,5 +1,6 @@
 """make CERTIFICATE: writes a scan, unusual and signed forms of it. check ROOT,ROOT... FILE...: pyHanko's verdicts."""
 import io
+import re
 import sys
 from datetime import UTC, datetime, timedelta
 from pathlib import Path
@@ -99,10 +100,16 @@ def verdict(signature, trust):
     return f"INVALID ({status.summary()})"
 
 
+def remove_seal_comments(pdf):
+    """pyHanko distrusts any comment after a signature. Without the seal's comments, it judges the rest of the seal."""
+    comments = rb"(?:%[0-9a-f]+\n)+%Attestry-Seal [\d ]+\n(?=startxref\n\d+\n%%EOF\n\Z)"
+    return re.sub(comments, b"", pdf)
+
+
 def check(roots, *files):
     settings = {"trust_roots": [load_cert_from_pemder(root) for root in roots.split(",")], "allow_fetching": False}
     for file in files:
-        pdf = Path(file).read_bytes()
+        pdf = remove_seal_comments(Path(file).read_bytes())
         # In strict mode pyHanko validates no signature in a file with a hybrid cross-reference table, whoever signed it.
         reader = PdfFileReader(io.BytesIO(pdf), strict=b"/XRefStm" not in pdf)
         if "/DSS" in reader.root:  # every certificate needs revocation data, and only the file's data is available
