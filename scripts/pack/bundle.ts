@@ -37,7 +37,7 @@ export async function bundle({ root, entries, external, folder, startup = [] }: 
     input: { ...entries },
     external: [...external],
     preserveEntrySignatures: "allow-extension", // required by the groups below
-    plugins: [includeReferencedFiles(root, folder, copiedFiles), includeSubpathImports],
+    plugins: [includeReferencedFiles(root, folder, copiedFiles), includeStandardFonts],
   });
   const options: OutputOptions = {
     dir: folder,
@@ -108,13 +108,13 @@ function listModules(
 }
 
 /**
- * pdfkit loads its standard fonts with `require$1("#…")`, a function from `createRequire`. The bundler would leave those
- * calls as they are, and only pdfkit's own package.json resolves such names. A plain `require` is bundled.
+ * pdfkit loads its standard fonts with `require$1("./standard-fonts/…")`, a function from `createRequire`. The bundler
+ * would leave those calls as they are, and the files would be missing. A plain `require` is bundled.
  */
-const includeSubpathImports: Plugin = {
-  name: "subpath-imports",
+const includeStandardFonts: Plugin = {
+  name: "standard-fonts",
   transform(source) {
-    const code = source.replace(/\brequire\$\d+\((?=["']#)/g, "require(");
+    const code = source.replace(/\brequire\$\d+\((?=["']\.\/standard-fonts\/)/g, "require(");
     return code === source ? null : { code };
   },
 };
