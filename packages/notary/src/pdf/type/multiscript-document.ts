@@ -1,7 +1,7 @@
 /**
  * A pdfkit document that prints any script. pdfkit handles only one font and one direction at a time, and has no hook
- * for more. So this replaces three methods of version 0.20: the one that all text passes through, the one that measures
- * a word, and the one that draws a line.
+ * for more. So this replaces four methods of version 0.22: the one that all text passes through, the one that measures
+ * a word, the one that ends a line, and the one that draws a line.
  */
 import PDFDocument from "pdfkit";
 import type { FontsAddOn } from "./fonts-add-on.ts";
@@ -19,6 +19,7 @@ interface PdfKitInternals {
   _font: EmbeddedFont;
   _fontSize: number;
   _text(text: unknown, ...rest: unknown[]): unknown;
+  _line(text: string, options: LineOptions, wrapper: unknown, keepsTrailingSpace: boolean): void;
   _fragment(text: string, x: number, y: number, options: LineOptions): void;
   widthOfString(text: string, options?: LineOptions): number;
 }
@@ -53,6 +54,8 @@ export function createMultiscriptDocument(options: PDFKit.PDFDocumentOptions, ad
     standardCharacters.test(text)
       ? original.widthOfString.call(doc, text, lineOptions)
       : typesetter.splitIntoRuns(text).reduce((sum, run) => sum + widthOf(run), 0);
+  // Without the space at the end of a line, a screen reader joins two words (ISO 32000-1 clause 14.8.2.5).
+  internals._line = (text, lineOptions, wrapper) => original._line.call(doc, text, lineOptions, wrapper, true);
   internals._fragment = (text, left, top, lineOptions) => {
     if (standardCharacters.test(text)) return original._fragment.call(doc, text, left, top, lineOptions);
     const line = text.trimEnd();
