@@ -76,3 +76,18 @@ test("a credential whose header has an unknown critical member is too new, unles
   });
   await assert.rejects(readWith(signature), { code: "VERIFY_SIGNATURE" });
 });
+
+test("a signed credential is refused for a reserved name or a time that is no number, but not for its times", async () => {
+  const whole = await issueCredential({ ...about, claims: claimsOf(birth) }, notary);
+  const [header = "", body = "", , ...disclosures] = whole.split(/[.~]/);
+  const payload = JSON.parse(new TextDecoder().decode(decodeBase64Url(body)));
+  const readWith = async (members: object) => {
+    const signed = `${header}.${encodeBase64Url(encodeUtf8(JSON.stringify({ ...payload, ...members })))}`;
+    const signature = encodeBase64Url(await notary.sign(encodeUtf8(signed)));
+    return readCredential([`${signed}.${signature}`, ...disclosures].join("~"));
+  };
+
+  for (const members of [{ exp: "x" }, { nbf: null }, { "...": "x" }, { status: { _sd_decoy: 1 } }])
+    await assert.rejects(readWith(members), { code: "VERIFY_SIGNATURE" }, JSON.stringify(members));
+  assert.equal((await readWith({ exp: 1, nbf: 9_000_000_000 })).record, about.record);
+});

@@ -3,7 +3,7 @@
  * draft-ietf-oauth-sd-jwt-vc). The holder discloses only the claims that a verifier needs; the others stay salted
  * hashes. The log has the SHA-256 of the notary-signed part, which is the same for every disclosure.
  */
-import { SdJwtInstance } from "@sd-jwt/core";
+import { SdJwtInstance, validateJwtPayload } from "@sd-jwt/core";
 import { decodeBase64Url, encodeBase64, encodeBase64Url, encodeHex, encodeUtf8 } from "../../bytes.ts";
 import { keyThumbprint } from "../../cose/cose-key.ts";
 import { type PublicKey, type Signer, sha256, verifySignature } from "../../crypto/index.ts";
@@ -153,9 +153,7 @@ export async function proveCredential(text: string): Promise<ProvedCredential> {
     throw new AttestryError("VERIFY_SIGNATURE", "The credential's signature is not its issuer's.");
 
   try {
-    // The library's own `verify` would refuse a header with `crit`, and compare times with the local clock. That clock
-    // may be wrong; the log proves the time.
-    const payload = (await new SdJwtInstance({ hasher }).getClaims(stripKeyBinding(text))) as JwtPayload;
+    const payload = await new PayloadReader({ hasher }).readPayload(stripKeyBinding(text));
     const signedPayload = parseJwtPart(body);
     const claims = parseUnproven("credential", () => parseClaims(payload));
     return {
@@ -169,6 +167,17 @@ export async function proveCredential(text: string): Promise<ProvedCredential> {
     if (cause instanceof AttestryError) throw cause;
     const message = "The credential was changed: a part of it is not what its issuer signed.";
     throw new AttestryError("VERIFY_SIGNATURE", message, { cause });
+  }
+}
+
+/** Makes the library's checks of a payload. Its own `verify` would also refuse a header with `crit`. */
+class PayloadReader extends SdJwtInstance<JwtPayload> {
+  async readPayload(text: string): Promise<JwtPayload> {
+    const payload = (await this.getClaims(text)) as JwtPayload;
+    this.validateReservedFields(payload);
+    // Times are not compared with the local clock, which may be wrong. The log proves the time.
+    validateJwtPayload(payload, { skewSeconds: Number.MAX_SAFE_INTEGER });
+    return payload;
   }
 }
 
