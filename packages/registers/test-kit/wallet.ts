@@ -22,11 +22,23 @@ interface Dishonest {
   readonly nonce?: string;
   /** The time that the wallet's clock shows. */
   readonly issuedAt?: Date;
+  /** Further claims of the proof, which the library does not write. */
+  readonly claims?: object;
 }
 
 export function createWallet(): Wallet {
   const { privateKey, publicKey } = generateKeyPairSync("ec", { namedCurve: "P-256" });
   const jwk = publicKey.export({ format: "jwk" }) as Jwk;
+  const signBytes = (bytes: Uint8Array): string =>
+    sign("sha256", bytes, { key: privateKey, dsaEncoding: "ieee-p1363" }).toString("base64url");
+
+  function addClaims(jwt: string, claims: object): string {
+    const [header, body = ""] = jwt.split(".");
+    const payload = { ...JSON.parse(String(Buffer.from(body, "base64url"))), ...claims };
+    const signed = `${header}.${Buffer.from(JSON.stringify(payload)).toString("base64url")}`;
+    return `${signed}.${signBytes(Buffer.from(signed))}`;
+  }
+
   const client = new Openid4vciClient({
     callbacks: {
       clientAuthentication: clientAuthenticationAnonymous(),
@@ -36,10 +48,7 @@ export function createWallet(): Wallet {
         createHash(name.replace("-", ""))
           .update(Buffer.from(data as string))
           .digest(),
-      signJws(_signer, { signingInputBytes }) {
-        const signature = sign("sha256", signingInputBytes, { key: privateKey, dsaEncoding: "ieee-p1363" });
-        return { signature: signature.toString("base64url"), signerJwk: jwk };
-      },
+      signJws: (_signer, { signingInputBytes }) => ({ signature: signBytes(signingInputBytes), signerJwk: jwk }),
     },
   });
   return {
@@ -69,7 +78,7 @@ export function createWallet(): Wallet {
         const { credentialResponse } = await client.retrieveCredentials({
           ...wanted,
           accessToken,
-          proofs: { jwt: [jwt] },
+          proofs: { jwt: [options.claims === undefined ? jwt : addClaims(jwt, options.claims)] },
         });
         return (credentialResponse.credentials as [{ credential: string }])[0].credential;
       };

@@ -77,14 +77,26 @@ export async function parseCredentialRequest(body: unknown, metadata: object): P
   const [jwt, ...extraProofs] = proofs?.jwt ?? [];
   if (jwt === undefined || extraProofs.length > 0)
     throw createOauthError("invalid_proof", "Send one proof of the type jwt.");
-  // The times in a proof are not checked, because a wallet's clock may be wrong. The nonce shows that it is fresh.
+
+  // Any time of signing is accepted, because a wallet's clock may be wrong. The nonce shows that the proof is fresh.
   const { payload, signer } = await mapOauthErrors(() =>
     issuer.verifyCredentialRequestJwtProof({ issuerMetadata, jwt, allowedSkewInSeconds: Number.MAX_SAFE_INTEGER }),
   );
+  checkValidityPeriod(payload);
+
   return {
     configurationId: credentialConfigurationId,
     identifier: credentialIdentifier,
     key: keyOfJwk(signer.publicJwk),
     nonce: payload.nonce ?? "",
   };
+}
+
+/** A wallet may limit when its proof is valid (RFC 7519 §4.1.4 and §4.1.5). @throws as `createOauthError` */
+function checkValidityPeriod({ nbf, exp }: { nbf?: number | undefined; exp?: number | undefined }): void {
+  const nowSeconds = Date.now() / 1000;
+  const isEarly = nbf !== undefined && Math.ceil(nowSeconds) < nbf;
+  const isExpired = exp !== undefined && Math.floor(nowSeconds) > exp;
+  if (isEarly || isExpired)
+    throw createOauthError("invalid_proof", "The proof has expired or is not valid yet. Check the device's clock.");
 }

@@ -107,6 +107,14 @@ test("a person's wallet gets a credential once, and its status follows the recor
     }
   });
 
+  await t.test("a proof is accepted only in the period that it states", async () => {
+    const now = Math.floor(Date.now() / 1000);
+    const request = await wallet.accept(await offer());
+    for (const claims of [{ exp: now - 3600 }, { exp: 0 }, { nbf: now + 3600 }])
+      await assert.rejects(request({ claims }), /invalid_proof/, JSON.stringify(claims));
+    assert.equal(await judge(await request({ claims: { nbf: now, exp: now + 3600 } })), "verified");
+  });
+
   await t.test("a code expires", async () => {
     const code = await offer();
     time.ahead = 301_000;
