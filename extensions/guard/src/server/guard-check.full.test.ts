@@ -24,6 +24,9 @@ test("a guard that is not watching warns until it is mended or retired", async (
   aheadMs += 2 * hourMs;
   const [county] = await guards.list();
   assert.ok(county);
+  // With three servers, each answers once, and so has seen the alarm before another server acknowledges it.
+  for (const _ of [1, 2, 3])
+    assert.deepEqual(await listFindings(server, "guards"), ["guard-alarm undefined", "guard-overdue county"]);
   const alarmIds = county.alarms.map(({ id }) => id);
   await guards.acknowledge(alarmIds, "DBA is informed");
   assert.deepEqual(await listFindings(server, "guards"), ["guard-overdue county"]);

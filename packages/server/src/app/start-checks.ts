@@ -74,6 +74,8 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       backupPlan: options.backups,
       auditIntervalSeconds: options.auditEvery,
     };
+    // An extension's checks read its current state, which another server may have changed. So they precede its alarm.
+    const unattendedItems = await run(unattendedChecks, deps);
     const guardAlarm = extensions.some((extension) => extension.hasPendingAlarm?.());
     const status = { ...describeStatus(notary), ...alarms.statusFor(undefined), guardAlarm };
     const processItems = await run(processChecks, describeProcess(options, deps, now));
@@ -88,7 +90,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       ...registerLedgerItems,
       ...(hasNamedNodes ? [] : await run(ledgerNodeChecks, notary.status.anchoring.places)),
       ...(await run(partnerChecks, { listPairings: deps.pairings.list, now })),
-      ...(await run(unattendedChecks, deps)),
+      ...unattendedItems,
       ...(await run(storedFileChecks, deps)),
       ...processItems,
       ...(await run(predecessorChecks, deps)),
