@@ -197,6 +197,7 @@ const requests = [
     noteOutcomes(world, [file], await world.signer.notarize([path], request), request);
     assert.equal((await world.signer.revoke(`${path}.proof.1`, "only")).status, "done");
     version.copies.push({ bytes: version.bytes, proof, isInForce: false });
+    world.earlierVersions.set(path, new Set([version])); // the first proof stays there, even if the second is lost
     return `correct the record number of ${nameOf(file)}`;
   }),
 
