@@ -211,6 +211,18 @@ test("a stall right after two outages keeps sound and picture in sync", { skip }
   }),
 );
 
+test("the sound stays in sync if it shows a step of the clock only after a stall", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 26_000,
+    incidents: [
+      { kind: "the clock is set", atMs: 12_000, ms: -5000, shownIn: "sender reports" },
+      { kind: "the network stalls", atMs: 12_400, ms: 5400 },
+    ],
+  }),
+);
+
 test("an MJPEG camera plays at its own even pace, although the network stalls", { skip }, (t) =>
   checkPromises(t, {
     format: "MJPEG",
