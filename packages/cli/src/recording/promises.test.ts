@@ -280,6 +280,8 @@ interface DockedFile {
 
 interface DockWorld extends World {
   readonly files: Map<string, DockedFile>;
+  /** Files are signed one at a time, so a stalled copy delays the others, even if it is removed later. */
+  maxFileCount: number;
 }
 
 const isWhole = ({ bytes, original }: DockedFile): boolean => Buffer.compare(bytes, original) === 0;
@@ -298,6 +300,7 @@ async function copyToDock(world: DockWorld, name: string, original: Uint8Array, 
   writeFileSync(path, bytes);
   if (isWhole(file)) utimesSync(path, 1e9, 1e9); // as cp -p does at its end
   world.files.set(name, file);
+  world.maxFileCount = Math.max(world.maxFileCount, world.files.size);
   await world.stage.pass(2 * stepSeconds);
 }
 
@@ -360,7 +363,7 @@ function listProven({ outFolder }: Rig, name: string): string[] {
     .map((path) => Buffer.from(readProof(join(outFolder, path)).statement.digest).toString("hex"));
 }
 
-async function checkDock({ stage, rig, files }: DockWorld): Promise<void> {
+async function checkDock({ stage, rig, files, maxFileCount }: DockWorld): Promise<void> {
   const provenFiles = [...files.values()].filter(({ name, bytes }) => listProven(rig, name).includes(hashOf(bytes)));
   await stage.finishSigning();
   const { health, report } = await rig.observe();
@@ -368,7 +371,7 @@ async function checkDock({ stage, rig, files }: DockWorld): Promise<void> {
     const { name, seenAtMs } = file;
     const isProven = provenFiles.includes(file);
     const isNamedIn = (problems: readonly string[] = []) => problems.some((problem) => problem.includes(name));
-    const isOverdue = secondsSince(seenAtMs) > stallSeconds * files.size;
+    const isOverdue = secondsSince(seenAtMs) > stallSeconds * maxFileCount;
     const isJudged = isOverdue || (isProven && !file.wasProven);
 
     if (isWhole(file)) {
@@ -391,7 +394,7 @@ test("half a file in a dock has an alarm by the time that it is signed, until th
       const rig = await stage.createRig();
       mkdirSync(join(rig.home, "dock"));
       await rig.start({ source: "dock" });
-      return { stage, rig, files: new Map() };
+      return { stage, rig, files: new Map(), maxFileCount: 0 };
     },
     checkPromises: checkDock,
     stories: 500,
