@@ -14,14 +14,15 @@ import { listSlips } from "./slips.ts";
 import { newText, unlessRefused, type World } from "./world.ts";
 
 /** The model follows corrections of a record that no seal, freeze or reservation protects. Other tests try the rest. */
-function isPlain({ office, rules, pending }: World, { number, entries, history }: TrueRecord): boolean {
+function isPlain({ office, rules, pending }: World, { number, owners, entries, history }: TrueRecord): boolean {
   const isProtection = ({ kind }: { readonly kind: string }) =>
     ["seal", "expungement"].includes(kind) ||
     (rules.entries[kind]?.stops ?? rules.entries[kind]?.reserves) !== undefined;
-  // A correction waits its turn, also behind an application that only the holder of an entry has signed.
+  // A correction waits its turn behind an application of anyone who has a right now, even a right gained since applying.
+  const rightHolders = [...owners, ...entries.flatMap(({ party }) => party ?? [])];
   const goesFirst = ({ record, request, hasPriority, applicant, signers }: Application) =>
     [record, request.absorbs?.number].includes(number) &&
-    (hasPriority || entries.some(({ party }) => party && (party === applicant || signers.has(party))));
+    (hasPriority || rightHolders.some((party) => party === applicant || signers.has(party)));
 
   return (
     !office.hasLedger && !entries.some(isProtection) && ![...pending].some(goesFirst) && !history.includes("adopt")
