@@ -276,12 +276,12 @@ interface DockedFile {
   readonly wasProven: boolean;
   /** When it was written, or when the recorder started, whichever is later. */
   seenAtMs: number;
+  /** The most files in the dock since this one was copied. A stalled copy delays the others, even if it is removed later. */
+  maxFileCount: number;
 }
 
 interface DockWorld extends World {
   readonly files: Map<string, DockedFile>;
-  /** Files are signed one at a time, so a stalled copy delays the others, even if it is removed later. */
-  maxFileCount: number;
 }
 
 const isWhole = ({ bytes, original }: DockedFile): boolean => Buffer.compare(bytes, original) === 0;
@@ -295,12 +295,13 @@ async function copyToDock(world: DockWorld, name: string, original: Uint8Array, 
     bytes,
     wasProven: listProven(world.rig, name).includes(hashOf(bytes)),
     seenAtMs: Date.now(),
+    maxFileCount: 1,
   };
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, bytes);
   if (isWhole(file)) utimesSync(path, 1e9, 1e9); // as cp -p does at its end
   world.files.set(name, file);
-  world.maxFileCount = Math.max(world.maxFileCount, world.files.size);
+  for (const other of world.files.values()) other.maxFileCount = Math.max(other.maxFileCount, world.files.size);
   await world.stage.pass(2 * stepSeconds);
 }
 
@@ -363,12 +364,12 @@ function listProven({ outFolder }: Rig, name: string): string[] {
     .map((path) => Buffer.from(readProof(join(outFolder, path)).statement.digest).toString("hex"));
 }
 
-async function checkDock({ stage, rig, files, maxFileCount }: DockWorld): Promise<void> {
+async function checkDock({ stage, rig, files }: DockWorld): Promise<void> {
   const provenFiles = [...files.values()].filter(({ name, bytes }) => listProven(rig, name).includes(hashOf(bytes)));
   await stage.finishSigning();
   const { health, report } = await rig.observe();
   for (const file of files.values()) {
-    const { name, seenAtMs } = file;
+    const { name, seenAtMs, maxFileCount } = file;
     const isProven = provenFiles.includes(file);
     const isNamedIn = (problems: readonly string[] = []) => problems.some((problem) => problem.includes(name));
     const isOverdue = secondsSince(seenAtMs) > stallSeconds * maxFileCount;
@@ -394,7 +395,7 @@ test("half a file in a dock has an alarm by the time that it is signed, until th
       const rig = await stage.createRig();
       mkdirSync(join(rig.home, "dock"));
       await rig.start({ source: "dock" });
-      return { stage, rig, files: new Map(), maxFileCount: 0 };
+      return { stage, rig, files: new Map() };
     },
     checkPromises: checkDock,
     stories: 500,
