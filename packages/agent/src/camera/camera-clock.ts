@@ -88,11 +88,9 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
 
     // Unless frames catch up after a pause, they are live, even if the camera's clock stood still meanwhile.
     const followsOutage = delay !== undefined && liveMs - dueMs >= minGapMs;
-    const isBacklog = followsOutage && catchesUp(delay, run);
-    const isLive = followsOutage && !isBacklog && delay.frameCount + run.length >= minFramesForPace;
-    const earliestMs = isLive ? liveMs - minGapMs : dueMs - toleranceMs;
+    const earliestMs = followsOutage && keepsRealTime(delay, run) ? liveMs - minGapMs : dueMs - toleranceMs;
     // A backlog that runs on has not reached a step that another track has already shown.
-    const expectedMs = isBacklog && runsOn(run[0], state) ? dueMs : liveMs;
+    const expectedMs = followsOutage && isBurst(run) && runsOn(run[0], state) ? dueMs : liveMs;
     const [fittingMs] = [offsetMs, ...offsets.slice(offsets.lastIndexOf(offsetMs))]
       .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
       .sort((a, b) => Math.abs(stampMs + a - expectedMs) - Math.abs(stampMs + b - expectedMs) || 0);
@@ -158,12 +156,17 @@ function continueDelay(state: TrackState, frame: Frame): Delay | undefined {
   return delay && { ...delay, frameCount: delay.frameCount + 1 };
 }
 
-/** Whether the frames since a pause have arrived at once, or clearly faster than they play. */
-function catchesUp(delay: Delay, run: Run): boolean {
+/** Whether the frames since a pause have arrived about as fast as they play, and are enough to tell. */
+function keepsRealTime(delay: Delay, run: Run): boolean {
   const { timeMs, arrivedMs } = run.at(-1) as Frame;
   const playedMs = timeMs - delay.stampMs;
-  const elapsedMs = arrivedMs - delay.arrivedMs;
-  return elapsedMs === 0 || playedMs > 1.5 * elapsedMs;
+  return delay.frameCount + run.length >= minFramesForPace && playedMs <= 1.5 * (arrivedMs - delay.arrivedMs);
+}
+
+/** Whether the frames have arrived at least twice as fast as they play. B-frames alone do not make that much difference. */
+function isBurst(run: Run): boolean {
+  const { timeMs, arrivedMs } = run.at(-1) as Frame;
+  return timeMs - run[0].timeMs >= 2 * (arrivedMs - run[0].arrivedMs);
 }
 
 function isJump({ stepMs }: Frame, { usualMs }: TrackPace): boolean {

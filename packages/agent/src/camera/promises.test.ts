@@ -223,6 +223,18 @@ test("the sound stays in sync if it shows a step of the clock only after a stall
   }),
 );
 
+test("the pictures after a hang are live, although the hang follows an outage closely", { skip }, (t) =>
+  checkPromises(t, {
+    format: "H.264 with B-frames",
+    hasSound: true,
+    durationMs: 32_000,
+    incidents: [
+      { kind: "the network loses everything", atMs: 12_600, ms: 4000 },
+      { kind: "the camera hangs", atMs: 17_000, ms: 4000 },
+    ],
+  }),
+);
+
 test("an MJPEG camera plays at its own even pace, although the network stalls", { skip }, (t) =>
   checkPromises(t, {
     format: "MJPEG",
