@@ -61,6 +61,13 @@ test("a slow camera that hangs, clock and all, still has its outage", () => {
   assertNear(play(2000, 80_000, [camera])[0]?.get(78_000), 78_000);
 });
 
+test("after a hang, the first picture of a slow camera follows the sound", () => {
+  const sound = (filmedMs: number) =>
+    filmedMs < 20_000 ? { stampMs: filmedMs } : filmedMs < 35_000 ? undefined : { stampMs: filmedMs - 15_000 };
+  const picture = (filmedMs: number) => ((sound(filmedMs)?.stampMs ?? 0) % 2000 === 500 ? sound(filmedMs) : undefined);
+  assertNear(play(100, 60_000, [picture, sound])[0]?.get(35_500), 35_500);
+});
+
 test("pictures that a congested camera drops are an outage, although the stream never paused", () => {
   const camera = (filmedMs: number) => {
     if (filmedMs < 10_000 || filmedMs >= 20_000) return { stampMs: filmedMs };

@@ -78,8 +78,9 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     return stampMs + runLagMs - (isFirstBurst ? openedAtMs - firstTimeMs : lagMs);
   }
 
-  function chooseOffset(state: TrackState, run: Run): number {
+  function chooseOffset(state: TrackState, frame: Frame, laterFrames: readonly Frame[]): number {
     const { offsetMs, pace, lagMs, delay } = state;
+    const run = untilNextJump(frame, laterFrames, pace);
     const { dueMs } = pace;
     const stampMs = earliestStampOf(run, state);
     const liveMs = Math.max(dueMs, liveTimeOf(stampMs, run, lagMs));
@@ -90,7 +91,7 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     const followsOutage = delay !== undefined && liveMs - dueMs >= minGapMs;
     const earliestMs = followsOutage && keepsRealTime(delay, run) ? liveMs - minGapMs : dueMs - toleranceMs;
     // A backlog that runs on has not reached a step that another track has already shown.
-    const expectedMs = followsOutage && isBurst(run) && runsOn(run[0], state) ? dueMs : liveMs;
+    const expectedMs = followsOutage && isBurst(frame, laterFrames, pace) && runsOn(frame, state) ? dueMs : liveMs;
     const [fittingMs] = [offsetMs, ...offsets.slice(offsets.lastIndexOf(offsetMs))]
       .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
       .sort((a, b) => Math.abs(stampMs + a - expectedMs) - Math.abs(stampMs + b - expectedMs) || 0);
@@ -109,7 +110,7 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
 
   function offsetOf(frame: Frame, laterFrames: () => readonly Frame[], state: TrackState): number {
     const isPlain = runsOn(frame, state) && state.delay === undefined && state.offsetMs === offsets.at(-1);
-    const offsetMs = isPlain ? state.offsetMs : chooseOffset(state, untilNextJump(frame, laterFrames(), state.pace));
+    const offsetMs = isPlain ? state.offsetMs : chooseOffset(state, frame, laterFrames());
     return restoreSync(offsetMs, frame.arrivedMs);
   }
 
@@ -163,10 +164,10 @@ function keepsRealTime(delay: Delay, run: Run): boolean {
   return delay.frameCount + run.length >= minFramesForPace && playedMs <= 1.5 * (arrivedMs - delay.arrivedMs);
 }
 
-/** Whether the frames have arrived at least twice as fast as they play. B-frames alone do not make that much difference. */
-function isBurst(run: Run): boolean {
-  const { timeMs, arrivedMs } = run.at(-1) as Frame;
-  return timeMs - run[0].timeMs >= 2 * (arrivedMs - run[0].arrivedMs);
+/** Whether further frames have arrived, and at least twice as fast as they play. */
+function isBurst(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): boolean {
+  const last = laterFrames.at(-1);
+  return last !== undefined && laterFrames.length * usualMs >= 2 * (last.arrivedMs - frame.arrivedMs);
 }
 
 function isJump({ stepMs }: Frame, { usualMs }: TrackPace): boolean {
