@@ -41,6 +41,30 @@ function play(intervalMs: number, durationMs: number, cameras: readonly Camera[]
   return shown;
 }
 
+/** A camera that films nothing for a while. Its clock stands still meanwhile. */
+function hanging(atMs: number, durationMs: number): Camera {
+  return (filmedMs) => {
+    if (filmedMs < atMs) return { stampMs: filmedMs };
+    return filmedMs < atMs + durationMs ? undefined : { stampMs: filmedMs - durationMs };
+  };
+}
+
+/** What is filmed during the stall arrives all at once, when the stall ends. */
+function stalling(camera: Camera, atMs: number, durationMs: number): Camera {
+  return (filmedMs) => {
+    const frame = camera(filmedMs);
+    return frame && { ...frame, arrivedMs: filmedMs < atMs ? filmedMs : Math.max(filmedMs, atMs + durationMs) };
+  };
+}
+
+/** Keeps one frame in each interval. */
+function slowed(camera: Camera, intervalMs: number, firstStampMs: number): Camera {
+  return (filmedMs) => {
+    const frame = camera(filmedMs);
+    return frame && frame.stampMs % intervalMs === firstStampMs ? frame : undefined;
+  };
+}
+
 function assertNear(actualMs: number | undefined, expectedMs: number): void {
   assert.ok(Math.abs((actualMs ?? Number.NaN) - expectedMs) < 300, `${actualMs} is not near ${expectedMs}`);
 }
@@ -56,16 +80,25 @@ test("a camera with a picture every five seconds keeps its pace, also when its c
 });
 
 test("a slow camera that hangs, clock and all, still has its outage", () => {
-  const camera = (filmedMs: number) =>
-    filmedMs < 20_000 ? { stampMs: filmedMs } : filmedMs < 35_000 ? undefined : { stampMs: filmedMs - 15_000 };
-  assertNear(play(2000, 80_000, [camera])[0]?.get(78_000), 78_000);
+  assertNear(play(2000, 80_000, [hanging(20_000, 15_000)])[0]?.get(78_000), 78_000);
 });
 
-test("after a hang, the first picture of a slow camera follows the sound", () => {
-  const sound = (filmedMs: number) =>
-    filmedMs < 20_000 ? { stampMs: filmedMs } : filmedMs < 35_000 ? undefined : { stampMs: filmedMs - 15_000 };
-  const picture = (filmedMs: number) => ((sound(filmedMs)?.stampMs ?? 0) % 2000 === 500 ? sound(filmedMs) : undefined);
-  assertNear(play(100, 60_000, [picture, sound])[0]?.get(35_500), 35_500);
+test("after a hang in which frames were lost, the first picture of a slow camera follows the sound", () => {
+  const isLost = (filmedMs: number) => filmedMs >= 35_000 && filmedMs < 35_900;
+  const camera: Camera = (filmedMs) => (isLost(filmedMs) ? undefined : hanging(20_000, 15_000)(filmedMs));
+  assertNear(play(100, 60_000, [slowed(camera, 2000, 1500), camera])[0]?.get(36_500), 36_500);
+});
+
+test("a slow camera's backlog follows the sound, if the network stalls right after a hang", () => {
+  const camera = stalling(hanging(30_100, 10_000), 40_950, 6000);
+  assertNear(play(100, 60_000, [slowed(camera, 1000, 0), camera])[0]?.get(41_000), 41_000);
+});
+
+test("a backlog of sound keeps its time until it reaches the jump that the pictures have shown", () => {
+  const setBackAt = (atMs: number) => (filmedMs: number) => ({ stampMs: filmedMs - (filmedMs < atMs ? 0 : 5000) });
+  const cameras = [12_000, 12_700].map((atMs) => stalling(setBackAt(atMs), 12_400, 5400));
+  const [, sounds] = play(100, 30_000, cameras);
+  for (const filmedMs of [12_500, 15_000, 29_000]) assertNear(sounds?.get(filmedMs), filmedMs);
 });
 
 test("pictures that a congested camera drops are an outage, although the stream never paused", () => {

@@ -53,6 +53,8 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
   const states = new Map<HeaderTrack, TrackState>();
   /** Oldest first. Tracks show a step of the clock at different moments, and stay in sync by taking the same offsets. */
   const offsets: number[] = [];
+  /** The last offset that made up for a hang. Other tracks must take that offset although their stamps run on. */
+  let hangOffsetMs: number | undefined;
   let lastStepAtMs = 0;
   let firstArrivalMs: number | undefined;
   let latestMs = firstTimeMs;
@@ -90,12 +92,18 @@ export function createCameraClock(openedAtMs: number | undefined): FrameClock {
     // Unless frames catch up after a pause, they are live, even if the camera's clock stood still meanwhile.
     const followsOutage = delay !== undefined && liveMs - dueMs >= minGapMs;
     const earliestMs = followsOutage && keepsRealTime(delay, run) ? liveMs - minGapMs : dueMs - toleranceMs;
-    // A backlog that runs on has not reached a step that another track has already shown.
-    const expectedMs = followsOutage && isBurst(frame, laterFrames, pace) && runsOn(frame, state) ? dueMs : liveMs;
+
+    const runsOnAfterOutage = followsOutage && runsOn(frame, state);
+    // If another track has shown a jump, a backlog whose stamps have not jumped yet was filmed before that jump.
+    const precedesJump = runsOnAfterOutage && offsets.at(-1) !== hangOffsetMs && isBacklog(frame, laterFrames, pace);
+    const expectedMs = precedesJump ? dueMs : liveMs;
     const [fittingMs] = [offsetMs, ...offsets.slice(offsets.lastIndexOf(offsetMs))]
       .filter((knownMs) => stampMs + knownMs >= earliestMs && stampMs + knownMs <= liveMs + toleranceMs)
       .sort((a, b) => Math.abs(stampMs + a - expectedMs) - Math.abs(stampMs + b - expectedMs) || 0);
-    return fittingMs ?? addOffset((followsOutage ? liveMs : dueMs) - stampMs, run[0].arrivedMs);
+    if (fittingMs !== undefined) return fittingMs;
+
+    if (runsOnAfterOutage) hangOffsetMs = liveMs - stampMs;
+    return addOffset((followsOutage ? liveMs : dueMs) - stampMs, run[0].arrivedMs);
   }
 
   /** If only one track has jumped, and not far, the camera has put its tracks in sync. The earlier track then waits. */
@@ -164,8 +172,8 @@ function keepsRealTime(delay: Delay, run: Run): boolean {
   return delay.frameCount + run.length >= minFramesForPace && playedMs <= 1.5 * (arrivedMs - delay.arrivedMs);
 }
 
-/** Whether further frames have arrived, and at least twice as fast as they play. */
-function isBurst(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): boolean {
+/** Whether further frames have arrived at least twice as fast as they play. Frames beyond the next jump count too. */
+function isBacklog(frame: Frame, laterFrames: readonly Frame[], { usualMs }: TrackPace): boolean {
   const last = laterFrames.at(-1);
   return last !== undefined && laterFrames.length * usualMs >= 2 * (last.arrivedMs - frame.arrivedMs);
 }
