@@ -8,6 +8,8 @@ import type { Targets } from "./targets.ts";
 
 /** A page must be full at both sizes of the office. */
 export const pageSize = 4;
+/** What SQLite takes to find a row by its key and return it. */
+const stepsPerRow = 20;
 
 export interface Probe {
   /** The route, and the query parameter if it has one; or the name of a task. */
@@ -51,8 +53,10 @@ export async function measure({ run }: Probe): Promise<ReadCounts | undefined> {
  * @param addedCount the number of items that each collection has gained
  */
 export function describeGrowth(small: ReadCounts, large: ReadCounts, addedCount: number): string | undefined {
+  // Returned rows have their own allowance, so their steps do not count again. For example, a binary search returns more rows.
+  const stepsOfRows = stepsPerRow * Math.max(0, large.rows - small.rows);
   // Whoever reads each added item once exceeds these. Deeper trees and other contents of the caches do not.
-  const allowedGrowth = { rows: addedCount / 2, entries: addedCount / 2, steps: addedCount * 5 };
+  const allowedGrowth = { rows: addedCount / 2, entries: addedCount / 2, steps: addedCount * 5 + stepsOfRows };
   const measures = ["rows", "entries", "steps"] as const;
   const grownMeasures = measures.filter((unit) => large[unit] - small[unit] > allowedGrowth[unit]);
   if (grownMeasures.length === 0) return undefined;
