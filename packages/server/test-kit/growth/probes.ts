@@ -8,8 +8,8 @@ import type { Targets } from "./targets.ts";
 
 /** A page must be full at both sizes of the office. */
 export const pageSize = 4;
-/** What SQLite takes to find a row by its key and return it. */
-const stepsPerRow = 20;
+/** About how many steps SQLite takes to return a row: 7 in a scan, and 20 by key. */
+const stepsPerRow = 13;
 
 export interface Probe {
   /** The route, and the query parameter if it has one; or the name of a task. */
