@@ -5,7 +5,7 @@ export const commonOptions: Readonly<Record<string, string>> = {
   notarize: "--server --data --out --subject --supersedes --reason --store --key --json",
   seal: "--server --out --subject --print-address --key --json",
   container: "--out --server --key --pdf-certificate --pdf-key --json",
-  verify: "--in-force --server --offline --trust --verbose --json",
+  verify: "--genuine --server --offline --trust --verbose --json",
   record: "--config --name --out --server --key --json",
   clip: "--from --to --without --blur --mute --reason --out --server --key --json",
   "trust new": "--out --force --from --quorum --issuers --server --json",

@@ -35,7 +35,7 @@ ${sections.join("\n\n")}
 
 Example:
   attestry notarize deed.pdf
-  attestry verify deed.pdf --in-force
+  attestry verify deed.pdf
 
 Run "attestry COMMAND --help" for options and examples.
 Run "attestry --help --all" for all ${program.commands.length} commands, exit codes and settings.
@@ -58,7 +58,7 @@ Start here:
   attestry init                        set up a server for your agency
   attestry up                          start a server on this machine (leave it running)
   attestry notarize deed.pdf           sign and register the thumbprint, and write deed.pdf.proof
-  attestry verify deed.pdf --in-force  check that the file is genuine and still in force
+  attestry verify deed.pdf             check that the file is genuine and still in force
   attestry verify deed.pdf --offline   check the file against its proof, without a network
   attestry notarize --store deed.pdf   also store the file on the server, encrypted
 

@@ -56,14 +56,14 @@ test("in a folder, .git and exclusions are skipped and listed, and the output ca
     made.values.map(({ file }) => file),
     ["s/a", "s/in/b"],
   );
-  const { code, stdout, stderr } = await run(["verify", "s", "--offline", ...exclude], here);
+  const { code, stdout, stderr } = await run(["verify", "s", "--offline", "--data", notary.data, ...exclude], here);
   assert.equal(code, 0, stdout);
   assert.equal(stderr.match(/ is skipped: /g)?.length, 3);
   const sum = hash("sha256", join(here.home, "s/a"));
   assert.ok(stdout.includes(sum));
   assert.match(
     stdout,
-    /\nChecked at 2.* UTC\.\nFor 2 .* keys came from the proofs themselves.*\nFor 2 .* revoked since\.\n2 files: 2 verified\.\n$/,
+    /\nChecked at 2.* UTC\.\nFor 2 .* keys are those pinned at first contact.*\nFor 2 .* revoked since\.\n2 files: 2 verified\.\n$/,
   );
   const lost = await run(["verify", "s/a", "--offline", "--proof", "s/drafts", "--verbose"], here);
   assert.match(lost.stdout, new RegExp(`no proof at s/drafts/a\\.proof.*\n  SHA-256 +${sum}\n  checked at +2.* UTC\n`));
@@ -87,7 +87,7 @@ test("an exclusion may be a full path, and one that skips nothing is reported", 
   const reported = (text: string): string[] => text.match(/(?<=--exclude ").*(?=" matches nothing)/g) ?? [];
   assert.deepEqual([made.code, reported(made.stderr)], [0, patterns.slice(2)]);
   const relative = ["--exclude", "./fin/temporary", "--exclude", "fin/old", "--exclude", "*.bak"];
-  const checked = await run(["verify", join(here.home, "fin"), "--offline", ...relative], here);
+  const checked = await run(["verify", join(here.home, "fin"), "--offline", "--data", notary.data, ...relative], here);
   assert.deepEqual([checked.code, reported(checked.stderr)], [0, ["*.bak"]]);
 });
 

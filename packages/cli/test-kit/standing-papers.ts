@@ -1,7 +1,7 @@
 /** Each kind of paper that an office hands out, with each way in which it can end. */
 import assert from "node:assert/strict";
 import { encodeHex, encodeUtf8, leafHash, parseProofFile, sealPdf, sha256 } from "@attestry/core";
-import { createRegisterDataClient, type EndReason, type Standing } from "@attestry/core/client";
+import { createRegisterDataClient, createVaultClient, type EndReason, type Standing } from "@attestry/core/client";
 import { testPdf } from "../../core/test-kit/pdf.ts";
 import { type Office, officeAt, paper, secretArea, startInstruments } from "../../registers/test-kit/counter.ts";
 import { countyAt, createPeople, opening, populate } from "../../registers/test-kit/county.ts";
@@ -10,7 +10,7 @@ import { createWallet } from "../../registers/test-kit/wallet.ts";
 import type { VaultServer } from "../../server/test-kit/http/vault.ts";
 
 /** A standing in one word. */
-export type StandingWord = Exclude<Standing["state"], "ended"> | EndReason;
+export type StandingWord = Exclude<Standing["state"], "ended"> | EndReason | "stored" | "pending";
 
 export interface Paper {
   /** Says what it is, and what became of it. */
@@ -45,7 +45,8 @@ export async function issuePapers(server: VaultServer, clock: () => number, pass
   const add = (name: string, issued: Issued, expected: Expected): void =>
     void papers.push({ name, ...issued, ...expected });
   const signer = createSigner(server, clock);
-  await addSignedFiles(signer, add);
+  await addSignedFiles(server, signer, add);
+  await addStoredFile(server, add);
   await addInstruments(server, signer, add);
   await addRecords(server, add, lastDay, passLastDay);
   return papers;
@@ -71,7 +72,7 @@ function createSigner({ notary, issuer }: VaultServer, clock: () => number) {
   };
 }
 
-async function addSignedFiles({ notarize, withdraw }: Signer, add: Add): Promise<void> {
+async function addSignedFiles(server: VaultServer, { notarize, withdraw }: Signer, add: Add): Promise<void> {
   for (const [fate, kind, expected] of [
     ["in-force", undefined, holds],
     ["revoked", "revokes", { standing: "revoked", verdict: "revoked" }],
@@ -81,8 +82,24 @@ async function addSignedFiles({ notarize, withdraw }: Signer, add: Add): Promise
     const [proof, seal] = [await notarize(text), await notarize(pdf)];
     add(`file-${fate}.txt`, { bytes: text, proof }, expected);
     add(`sealed-${fate}.pdf`, { bytes: sealPdf(pdf, seal) }, expected);
+    add(`entry-${fate}-certificate.pdf`, await certificateOf(server, proof), expected);
     if (kind !== undefined) for (const each of [proof, seal]) await withdraw(each, kind);
   }
+}
+
+async function certificateOf(server: VaultServer, proof: Uint8Array): Promise<Issued> {
+  const response = await server.ask("GET", `/v1/entries/${parseProofFile(proof).receipts[0]?.index}/certificate.pdf`);
+  return { bytes: await response.bytes(), hasCode: true };
+}
+
+async function addStoredFile(server: VaultServer, add: Add): Promise<void> {
+  const bytes = encodeUtf8("A seized letter");
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  const id = await vault.beginUpload({ size: bytes.length });
+  await vault.append(id, 0, bytes);
+  await vault.labelUpload(id, { file: { name: "letter.txt", modifiedAt: "2026-05-03T10:00:00.000Z" } });
+  const { entryIndex } = await vault.storeUpload(id, { sha256: encodeHex(sha256(bytes)) });
+  add("file-stored.txt", { bytes, proof: await server.notary.proofFile(entryIndex) }, trueCopy("stored"));
 }
 
 async function addInstruments(server: VaultServer, { notarize, withdraw }: Signer, add: Add): Promise<void> {
@@ -263,7 +280,7 @@ async function addRecords(server: VaultServer, add: Add, lastDay: string, passLa
     add(`license-${number}-later.pdf`, await extractOf("licenses", number), later);
   }
   await apply({ about: ["licenses", "applied", "apply"], change: [opening], set: { name: "Max" } }, owner, officer);
-  add("license-applied.pdf", await extractOf("licenses", "applied"), { standing: "unknown", verdict: "verified" });
+  add("license-applied.pdf", await extractOf("licenses", "applied"), trueCopy("pending"));
 
   // A court's register may close a record later, so its log says only that a record has changed.
   for (const [step, standing] of [

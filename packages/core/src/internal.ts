@@ -7,10 +7,12 @@ export {
   auditReportSubject,
   authorSubjects,
   type CopySource,
+  certificateSubject,
   copySubjects,
   voidSubject,
 } from "./statement/capacity.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
+export { withListedMark } from "./statement/proof-file.ts";
 export {
   type EndReason,
   endReasons,

@@ -54,8 +54,7 @@ export function configure(command: Command): void {
   addExamplesHelp(command, {
     "attestry mirror https://notary.example.gov --to /var/www/mirror": "one pass",
     "attestry mirror https://notary.example.gov --to s3://county-mirror --every 60": "as a service",
-    "attestry verify deed.pdf --in-force --server https://mirror.example.org":
-      "asks the mirror, and says how old it is",
+    "attestry verify deed.pdf --server https://mirror.example.org": "asks the mirror, and says how old it is",
   });
   addExitCodesHelp(command, "0 copied · 1 the log failed a check · 2 wrong usage · 3 try again later");
   addNotesHelp(command, notes);

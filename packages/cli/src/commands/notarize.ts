@@ -127,7 +127,7 @@ async function notarize(output: HeldOutput, options: Options, paths: readonly st
     return connected;
   });
   const { out, subject, type: contentType, force } = options;
-  const claims = omitUndefined({ out, subject, contentType, force, replaces });
+  const claims = omitUndefined({ out, subject, contentType, force, replaces, isListed: options.manifest || undefined });
   const notarizeOptions = { ...claims, connection, isIssuerNamed: isIdentityNamed(options) };
 
   const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);

@@ -147,7 +147,7 @@ async function makeTrustFile({ output }: CommandContext, options: NewOptions): P
   output.line(
     "\nPublish the file. Publish its fingerprint separately, for example in the official gazette. Then anyone can run:",
   );
-  output.line(sanitize(`  attestry verify deed.pdf --in-force --trust ${quotePath(out)}`));
+  output.line(sanitize(`  attestry verify deed.pdf --trust ${quotePath(out)}`));
   return 0;
 }
 

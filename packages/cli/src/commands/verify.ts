@@ -18,7 +18,7 @@ import {
 
 const notes: readonly string[] = [
   "Without a trust file, a server's keys are pinned on first use, and --server is trusted only for its own " +
-    "documents. A proof from a server that you have never contacted can be verified, but fails --in-force.",
+    "documents. No one vouches for a proof from a server that you have never contacted, so it does not pass.",
   "If an email (.eml) or ZIP archive has no proof, each document in it is verified. In a folder, the command also " +
     "reports proofs whose files are missing, and each difference from the folder's manifest.",
   "Only a run that exits with 0 prints check marks. In any other run, a dot marks each file or check that passed. " +
@@ -43,26 +43,25 @@ const notes: readonly string[] = [
 export function configure(command: Command): void {
   command
     .description(
-      "Verifies each file against its proof. The proof is FILE.proof, the file named with --proof, the proof inside " +
+      "Says whether you may rely on each file: it must be genuine, and in force today. The proof is FILE.proof, the file named with --proof, the proof inside " +
         "a PDF, or the proof that the server has for this content.\n\n" +
-        "Unless you pass --offline, the command asks the server whether the file was replaced or revoked. If the " +
-        "server cannot be reached, the verdict says so.",
+        "Unless you pass --offline, the command asks the server whether the file was replaced or revoked.",
     )
     .argument("<path...>", 'files, folders, quoted globs, or "-" for standard input');
   addOptions(command, verifyFlags);
   addExamplesHelp(command, {
-    "attestry verify deed.pdf --in-force": "before you rely on it: is it genuine, and in force today?",
-    "attestry verify deed.pdf": "is it genuine? A released mortgage passes too, and so may a revoked file offline",
+    "attestry verify deed.pdf": "before you rely on it: is it genuine, and in force today?",
+    "attestry verify deed.pdf --genuine": "for an archive: is it unchanged? A released mortgage passes too",
     "attestry verify deed.pdf --offline --trust court.json":
       "for an expert witness: no network, and an agreed trust file",
     "attestry verify declaration.pdf --key mother.pem": "a document filed with a change to a record that is not public",
-    "attestry verify scans/ --proof proofs --in-force --json": "a whole folder; JSON for a script",
+    "attestry verify scans/ --proof proofs --json": "a whole folder; JSON for a script",
     "attestry verify release.mp4 --original cam-7.mp4": "repeats the redaction, and compares the result",
     "attestry verify - --proof deed.pdf.proof < deed.pdf": "from standard input",
   });
   addExitCodesHelp(
     command,
-    "0 all verified · 1 a negative verdict; with --in-force also not in force or disputed · 2 wrong usage or an unreadable file · 3 unknown",
+    "0 you may rely on all · 1 not genuine, ended or disputed · 2 wrong usage or an unreadable file · 3 could not be checked",
   );
   addNotesHelp(command, notes);
   setAction(command, (context, options: Omit<VerifyOptions, "isFolderServer">, paths: readonly string[]) =>

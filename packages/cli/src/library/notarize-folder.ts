@@ -30,7 +30,8 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
     ...omitUndefined({ subject, out, force }),
     connection: Promise.resolve(connection),
     isIssuerNamed: true,
-  };
+    isListed: true,
+  } as const;
   const problems: AttestryError[] = [];
   const outcomes: [path: string, outcome: FileOutcome][] = [];
   const manifestRun = startManifest(folder, {

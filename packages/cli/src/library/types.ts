@@ -192,7 +192,7 @@ export interface VerifyFileOptions extends NotaryOptions {
    * `$ATTESTRY_SERVER` names one. Default: a log's keys are pinned at first contact.
    */
   readonly trust?: string | Trust | undefined;
-  /** Uses no network, so a revocation that is not in the proof goes unnoticed. */
+  /** Uses no network, and skips today's status. A revocation that is not in the proof then goes unnoticed. */
   readonly offline?: boolean | undefined;
   /** Milliseconds to wait for each answer of the notary. Default: 30,000. */
   readonly timeout?: number | undefined;
@@ -200,9 +200,13 @@ export interface VerifyFileOptions extends NotaryOptions {
 
 /** The verdict on a file. It also has the other members of `Report`, such as `statement` and `notAfter`. */
 export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
-  /** Whether the file is genuine. Only `verified` is a pass. */
+  /** The answer: the file was checked, and you may rely on it. It is true when `attestry verify` exits with 0. */
+  readonly isReliable: boolean;
+  /** For an archivist: the file is unchanged, even if it has ended. It is true when `verify --genuine` exits with 0. */
+  readonly isGenuine: boolean;
+  /** What the proof shows. A `verified` file may still have ended. */
   readonly verdict: Verdict;
-  /** Whether it holds today. Rely on the file only if `standing.state` is `in_force`. */
+  /** Whether the file is in force today, or why that is not known. */
   readonly standing: Standing;
   /** The verdict as a sentence for people. */
   readonly summary: string;
@@ -218,7 +222,7 @@ export interface FileVerification extends Omit<Report, "verdict" | "checks"> {
   readonly unsignedSearch?: true | undefined;
   /** For the verified proof of a guarded row: its table, its scan, and the values that it shows. */
   readonly row?: ShownRow | undefined;
-  /** For a mail or ZIP archive without a proof: the verdict on each document in it. They never become its own. */
+  /** For a mail or ZIP archive without a proof: the verdict on each document in it. It is reliable if they all are. */
   readonly contents?: readonly FileInFolder[] | undefined;
   /** For such a mail or archive: what else was found. Check its `signatures` before you rely on `contents` being all. */
   readonly container?: ContainerDetails | undefined;
@@ -243,6 +247,8 @@ export interface VerifyFolderOptions
 
 /** The verdict on a folder. */
 export interface FolderVerification {
+  /** The answer: the folder is complete, and you may rely on every file in it. */
+  readonly isReliable: boolean;
   /** `verified` if every one of `files` is; otherwise the first other verdict. */
   readonly verdict: FileVerification["verdict"];
   /** `in_force` if every one of `files` is; otherwise the first that is `ended`, or else `disputed`, or else `unknown`. */

@@ -202,6 +202,6 @@ test("the manual's example runs unchanged", async (t) => {
   await import(pathToFileURL(join(home, "vendor.mjs")).href);
   assert.deepEqual(
     log.mock.calls.flatMap((call) => call.arguments),
-    ["in_force", "revoked"],
+    [true, false],
   );
 });

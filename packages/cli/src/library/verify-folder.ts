@@ -31,7 +31,7 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
     const location = { path: withExportedFallback(proofPathFor(file)), isRequired: false, folder: proofs };
     const report = await verifyHashedFile({ path: file.path, digest }, location, context);
     if (manifests.defer(file.path, report)) continue;
-    manifests.addDocument(file.path, false);
+    manifests.addDocument(file.path, report, false);
     documents.push({ ...report, path: file.path });
   }
   if (problems[0] !== undefined) throw problems[0];
@@ -43,5 +43,6 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
   if (files.length === 0) throw folderError("has no file to verify.");
   const verdict = files.find((file) => file.verdict !== "verified")?.verdict ?? "verified";
   const standing = worstStanding(files.map((file) => file.standing));
-  return { verdict, standing, files, ...(files.some((file) => file.unanswered) && { unanswered: true }) };
+  const isReliable = files.every((file) => file.isReliable);
+  return { isReliable, verdict, standing, files, ...(files.some((file) => file.unanswered) && { unanswered: true }) };
 }

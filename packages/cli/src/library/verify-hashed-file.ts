@@ -10,7 +10,7 @@ import { readCameraSignature } from "../recording/camera-signature.ts";
 import { describeUnfinishedRecording } from "../recording/unfinished-recording.ts";
 import { createRehasher } from "../renew/rehash.ts";
 import { askNotaries } from "../verify/ask-notaries.ts";
-import { addContentReports } from "../verify/container-reports.ts";
+import { addContentReports, withAnswersOfContents } from "../verify/container-reports.ts";
 import { findTrackSource } from "../verify/find-track-source.ts";
 import { buildReport, type FileReport, judgeExhibit, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { addMatchingProofHint } from "../verify/matching-proof.ts";
@@ -42,13 +42,14 @@ export async function verifyHashedFile(
 ): Promise<FileReport> {
   const versionLocation =
     location?.isRequired === false ? { ...location, path: findVersionProof(location.path, file.digest) } : location;
-  return askNotaries(context, async (fileContext) =>
+  const report = await askNotaries(context, async (fileContext) =>
     addSameNameNotes(
       await verifyWithProof(file, versionLocation, fileContext),
       location?.bytes ? undefined : location?.path,
       fileContext,
     ),
   );
+  return withAnswersOfContents(file.path ?? file.name ?? standardInput, report);
 }
 
 async function verifyWithProof(

@@ -66,6 +66,7 @@ export function toVerifyContext(options: VerifyFileOptions): VerifyContext {
   return {
     trust,
     pins: loadPinStore(dataFolder(options.data)),
+    isOffline: options.offline,
     notaries: options.offline ? undefined : connectNotaries(options, trust),
   };
 }

@@ -17,7 +17,7 @@ import { test } from "node:test";
 import { testMail, testZip } from "../../../core/test-kit/containers.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
-const { home, notaryArgs } = await startSuite(["--no-ledger"]);
+const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const at = (name: string): string => join(home, name);
 const attestry = (...args: string[]) => runJson([...args, ...notaryArgs], { home });
 
@@ -29,8 +29,11 @@ function write(...names: string[]): void {
 }
 
 /** The exit code, and each verdict other than `verified`. */
-async function faults(...args: string[]): Promise<unknown[]> {
-  const { code, values } = await attestry("verify", ...args);
+const faults = (...args: string[]) => faultsWith([], ...args);
+
+async function faultsWith(options: readonly string[], ...args: string[]): Promise<unknown[]> {
+  const where = options.includes("--offline") ? ["--data", notary.data] : notaryArgs;
+  const { code, values } = await runJson(["verify", ...args, ...options, ...where], { home });
   return [code, ...values.flatMap(({ file, verdict }) => (verdict === "verified" ? [] : `${file} ${verdict}`))];
 }
 
@@ -103,6 +106,30 @@ test("a manifest reveals an added file, and one removed with its proof, also in 
   remove("case/attestry-manifest.txt");
   assert.deepEqual(await faults("case"), [0]);
   assert.deepEqual(await faults("case", "--manifest"), [1, "case/attestry-manifest.txt not_found"]);
+});
+
+test("a folder or archive fails if its manifest was removed too, also for files that had their proofs before", async () => {
+  write("robbery/1.txt", "robbery/2.txt", "robbery/photos/3.txt", "arson/1.txt", "arson/2.txt", "loose/1.txt");
+  await attestry("notarize", "arson", "loose");
+  for (const folder of ["robbery", "arson"]) assert.equal((await attestry("notarize", folder, "--manifest")).code, 0);
+  assert.deepEqual(await faults("robbery", "arson", "loose"), [0]);
+  assert.deepEqual(await faults("robbery/photos"), [0], "a subfolder is a question of its own");
+
+  for (const folder of ["robbery", "arson"]) {
+    for (const path of globSync(at(`${folder}/{2.txt,attestry-manifest.txt}*`))) rmSync(path);
+    for (const options of [[], ["--offline"], ["--genuine"]])
+      assert.deepEqual(await faultsWith(options, folder), [1, `${folder}/attestry-manifest.txt not_found`]);
+    assert.deepEqual(await faults(`${folder}/1.txt`), [0], "a named file claims no folder");
+
+    const files = ["1.txt", "1.txt.proof"].map((name) => [name, readFileSync(at(`${folder}/${name}`))] as const);
+    writeFileSync(at("rest.zip"), testZip(files));
+    writeFileSync(at("rest.eml"), testMail(files));
+    assert.deepEqual(await faults("rest.zip"), [1, "rest.zip/attestry-manifest.txt not_found"]);
+    assert.deepEqual(await faults("rest.eml"), [0]);
+  }
+
+  for (const path of globSync(at("robbery/**/*.proof"))) rmSync(path);
+  assert.deepEqual(await faults("robbery"), [1, "robbery/attestry-manifest.txt not_found"], "the log has the mark");
 });
 
 test("a manifest covers every file whatever its name, in a folder or an archive", async () => {

@@ -3,6 +3,7 @@ import { existsSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
 import { AttestryError, defaultSubject, encodeHex, manifestName, type Relation, sha256 } from "@attestry/core";
 import { reachNotary } from "@attestry/core/client/judge";
+import { withListedMark } from "@attestry/core/internal/proofs";
 import {
   compareManifest,
   encodeManifest,
@@ -17,7 +18,7 @@ import { hashFile } from "../files/hash-file.ts";
 import { listHiddenFiles } from "../files/hidden-files.ts";
 import { proofPathsInBags } from "../files/proof-location.ts";
 import { readManifest } from "../files/read-manifest.ts";
-import { readProofBytes } from "../files/read-proof.ts";
+import { readProof, readProofBytes } from "../files/read-proof.ts";
 import type { FoundFile, WalkEvents } from "../files/walk-files.ts";
 import { nextCopyPath, writeFileAtomic } from "../files/write-file.ts";
 import { loadPinStore } from "../settings/pin-store.ts";
@@ -53,6 +54,7 @@ export function startManifest(folder: string, events: NotarizeRunEvents): Manife
   const manifestFile = { path: join(folder, manifestName), relativePath: manifestName };
   const files: ListedFile[] = [];
   const innerManifests: FoundFile[] = [];
+  const earlierProofPaths: string[] = [];
   let isComplete = true;
   const addListedFile = (file: FoundFile, digest: Uint8Array): void =>
     void files.push([file.relativePath.replaceAll(sep, "/"), encodeHex(digest)]);
@@ -63,11 +65,11 @@ export function startManifest(folder: string, events: NotarizeRunEvents): Manife
         "was not written, since it must list every file. Resolve the errors, and run this again.",
       );
     for (const file of innerManifests) addListedFile(file, (await hashFile(file.path)).digest);
-    return notarizeManifest(
-      manifestFile,
-      [...files, ...(await listHiddenForManifest(folder, manifestFile, options))],
-      options,
-    );
+    const hiddenFiles = await listHiddenForManifest(folder, manifestFile, options);
+
+    const outcome = await notarizeManifest(manifestFile, [...files, ...hiddenFiles], options);
+    for (const path of earlierProofPaths) markAsListed(path);
+    return outcome;
   };
   return {
     walkEvents: {
@@ -82,6 +84,7 @@ export function startManifest(folder: string, events: NotarizeRunEvents): Manife
       onOutcome(file, outcome) {
         if ("digest" in outcome) addListedFile(file, outcome.digest);
         else isComplete = false;
+        if (outcome.status === "already") earlierProofPaths.push(outcome.proofPath);
         events.fileEvents.onOutcome(file, outcome);
       },
     },
@@ -91,6 +94,15 @@ export function startManifest(folder: string, events: NotarizeRunEvents): Manife
       events.fileEvents.onOutcome(manifestFile, await notarize(options).catch(toFailure));
     },
   };
+}
+
+/**
+ * A verifier misses a removed manifest only if the files' proofs say that there was one. New statements say so under
+ * their signature. An earlier statement cannot change, so its proof gets the mark beside it.
+ */
+function markAsListed(proofPath: string): void {
+  const markedProof = withListedMark(readProof(proofPath));
+  if (markedProof !== undefined) writeFileAtomic(proofPath, markedProof, { durable: true });
 }
 
 /** Files that were skipped because of their names get no proof, but the manifest lists them. @throws VERIFY_DIGEST */

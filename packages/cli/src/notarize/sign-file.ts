@@ -23,6 +23,8 @@ export interface StatementOptions {
   /** CWT `sub`; default: derived from each file's hash. */
   readonly subject?: string;
   readonly contentType?: string;
+  /** Set if the folder's manifest will list the files. */
+  readonly isListed?: true;
   /** Also notarize files that have a proof, or that were revoked or replaced. The earlier proof is kept. */
   readonly force?: boolean;
   /** Also notarize files that changed since their proof. */
@@ -61,7 +63,7 @@ export async function signFileIfNeeded(
 export function signDigest(
   digest: Uint8Array,
   { identity: { signer, issuer, chain }, quotedCheckpoint }: StatementContext,
-  options: Pick<StatementOptions, "subject" | "contentType"> &
+  options: Pick<StatementOptions, "subject" | "contentType" | "isListed"> &
     Pick<StatementClaims, "relation" | "original" | "redaction" | "recipe">,
   issuedAt: number = Math.floor(Date.now() / 1000),
 ): Promise<Uint8Array> {
@@ -71,6 +73,7 @@ export function signDigest(
     issuedAt,
     digest,
     ...(options.contentType === undefined ? {} : { contentType: options.contentType }),
+    ...(options.isListed && { isListed: true }),
     ...(options.relation === undefined ? {} : { relation: options.relation }),
     ...(options.original === undefined ? {} : { original: options.original }),
     ...(options.redaction === undefined ? {} : { redaction: options.redaction }),

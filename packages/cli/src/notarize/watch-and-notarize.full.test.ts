@@ -147,7 +147,7 @@ describe("watch", { concurrency: 4 }, () => {
     }
     assert.equal(status, "notarized");
     assert.equal(await stop(child), 0);
-    const { code, values } = await runJson(["verify", file, "--offline"], { home });
+    const { code, values } = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual([code, values[0].statement.hash, statSync(file).size], [0, hash, 800_000]);
   });
 

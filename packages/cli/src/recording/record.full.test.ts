@@ -331,7 +331,7 @@ test("a watched folder signs each complete file once, even under a reused name, 
     await runJson(["verify", at("REUSED.MP4"), join(home, "emptied.mp4"), ...notaryArgs], { home })
   ).values;
   assert.match(found.summary, /whether more followed\..*earlier, as unit-12\//, "without its proof");
-  assert.equal(emptied.verdict, "incomplete");
+  assert.deepEqual([emptied.verdict, emptied.issuedBy], ["not_found", undefined]);
   writeFileSync(at("SLOW.tlog"), flightLog(4).fill(7, 60));
   const { segments } = await verified(at("SLOW.tlog"), "--proof", out);
   assert.deepEqual(segments.altered, [{ from: 2, to: 3 }]);

@@ -5,6 +5,7 @@ import { AttestryError, type Verdict } from "@attestry/core";
 import type { Standing, UnknownCause } from "@attestry/core/client/judge";
 import { endReasons } from "@attestry/core/internal/proofs";
 import { unknownStanding } from "@attestry/core/internal/standing";
+import { decideIsReliable } from "../../../core/src/client/judge/reliance.ts";
 import { withCheckMarkRule } from "../terminal/check-marks.ts";
 import type { Output } from "../terminal/output.ts";
 import { exitCodeByVerdict, type FileReport } from "../verify/judge-exhibit.ts";
@@ -25,6 +26,7 @@ const causes: Readonly<Record<UnknownCause, true>> = {
   review: true,
   later_instruments: true,
   source: true,
+  content: true,
   pending: true,
   attachment: true,
 };
@@ -39,7 +41,18 @@ function reportOf(verdict: Verdict, standing: Standing): FileReport {
   const checks = (["signature", "inclusion"] as const).map(
     (name) => ({ name, status: "pass", detail: "A passed check.", trust: "mathematics" }) as const,
   );
-  return { verdict, standing, summary: "A summary.", checks, later: [], warnings: ["A warning."] };
+  const isReliable = decideIsReliable({ verdict, standing }, false);
+  const isGenuine = ["verified", "revoked", "superseded"].includes(verdict);
+  return {
+    isReliable,
+    isGenuine,
+    verdict,
+    standing,
+    summary: "A summary.",
+    checks,
+    later: [],
+    warnings: ["A warning."],
+  };
 }
 
 /** An output with colors, which collects both lines and notes. */
@@ -75,7 +88,7 @@ test("for every verdict and standing, a failed run has no check mark and says wh
 
   for (const report of reports)
     for (const files of [[report], [good, report, good]])
-      for (const options of [{}, { inForce: true }, { verbose: true }, { inForce: true, verbose: true }] as const) {
+      for (const options of [{}, { inForce: true }, { genuine: true }, { verbose: true }] as const) {
         const { exitCode, text } = await print(files, options);
         const message = `${JSON.stringify([report.verdict, report.standing, options])}\n${text}`;
 

@@ -3,7 +3,7 @@ import { type AttestryError, isAttestryError } from "@attestry/core";
 import { describeAttachments, reportToJson } from "@attestry/core/internal/report";
 import type { HeldOutput } from "../terminal/check-marks.ts";
 import { type Output, printError, sanitize } from "../terminal/output.ts";
-import { exitCodeOf, type FileReport, type VerifyContext } from "../verify/judge-exhibit.ts";
+import { exitCodeOf, type FileReport, type Question, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { type DetailLevel, formatVerdictLines, type VerdictFormat } from "../verify/report-text.ts";
 import { createVerifySummary, type VerifySummary } from "../verify/verify-summary.ts";
 import type { VerifyOptions } from "./verify-options.ts";
@@ -17,18 +17,18 @@ export interface VerdictPrinter {
 }
 
 export function createVerdictPrinter(
-  options: Pick<VerifyOptions, "inForce" | "verbose" | "trust">,
+  options: Pick<VerifyOptions, "inForce" | "genuine" | "verbose" | "trust">,
   context: Pick<VerifyContext, "trust">,
   output: HeldOutput,
 ): VerdictPrinter {
-  const mustBeInForce = options.inForce === true;
-  const summary = createVerifySummary(context.trust !== undefined, mustBeInForce);
+  const question = questionOf(options);
+  const summary = createVerifySummary(context.trust !== undefined, question);
   const outdatedByFingerprint = new Map<string, FileReport>();
 
   return {
     summary,
     printVerdict(file, result, level = "hash") {
-      const exitCode = isAttestryError(result) ? result.facts.exit : exitCodeOf(result, mustBeInForce);
+      const exitCode = isAttestryError(result) ? result.facts.exit : exitCodeOf(result, question);
       if (exitCode !== 0) output.markFailed();
 
       if (isAttestryError(result)) {
@@ -38,7 +38,7 @@ export function createVerdictPrinter(
       }
 
       summary.add(exitCode, result);
-      printReport(file, result, output, { level: options.verbose ? "all" : level, mustBeInForce });
+      printReport(file, result, output, { level: options.verbose ? "all" : level, question });
       if (result.outdatedTrust) outdatedByFingerprint.set(result.outdatedTrust.fingerprint, result);
     },
     async printOutdatedTrust() {
@@ -48,6 +48,11 @@ export function createVerdictPrinter(
       }
     },
   };
+}
+
+function questionOf({ genuine, inForce }: Pick<VerifyOptions, "genuine" | "inForce">): Question {
+  if (genuine) return "genuine";
+  return inForce ? "in_force" : "reliable";
 }
 
 function printFileError(file: string, error: AttestryError, output: Output): void {

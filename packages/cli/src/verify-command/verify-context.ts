@@ -18,7 +18,7 @@ export async function createVerifyContext(
   const pins = loadPinStore(dataFolder(options.data));
   const trust = await readTrustOptions(options);
   const cache = isOneFile(paths) ? undefined : createVerifyCache();
-  if (options.offline) return { pins, trust, cache };
+  if (options.offline) return { pins, trust, cache, isOffline: true };
 
   const urls = options.ledger?.map(nodeUrl);
   const ledgers = urls && (await import("@attestry/ledger/evm-node")).openLedgerNodes(urls);

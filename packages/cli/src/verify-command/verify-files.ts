@@ -137,7 +137,7 @@ function printFile(run: Run, path: string, report: FileReport): void {
 
   for (const { path: name, ...document } of listPrintedReports(path, report)) {
     const isInside = name !== path;
-    if (isInside || report.contents === undefined) manifests.addDocument(name, isInside);
+    if (isInside || report.contents === undefined) manifests.addDocument(name, document, isInside);
     if (clipReports.defer(name, document)) continue;
     run.printer.printVerdict(name, document, isSingleFile && !isInside ? "brief" : "hash");
   }

@@ -10,7 +10,8 @@ import { proofPathFor } from "../notarize/sign-file.ts";
 import { type OptionsOf, repeated } from "../option-table.ts";
 
 export const verifyFlags = {
-  "--in-force": "exit with 0 only if each file is known to be in force today",
+  "--genuine": "ask only whether the file is unchanged, even if it was revoked or has expired",
+  "--in-force": "also fail a file that was only stored and, with --offline, one without a recent status proof",
   "--proof <file>": "the proof file; for several files, the folder with their proofs",
   "--revision <file>": "if something was added to a PDF, save its registered revision there",
   "--original <file>": "for a redacted file: check that nothing else differs from this original; needs ffmpeg",
@@ -20,7 +21,7 @@ export const verifyFlags = {
   ...excludeFlag,
   "--server <url>":
     "the server to ask (default: $ATTESTRY_SERVER, the one in the trust file or the data folder, or http://127.0.0.1:8080)",
-  "--offline": "use no network at all",
+  "--offline": "use no network, and skip today's status",
   "--timeout <seconds>": { help: "how long to wait for each answer from the server", defaultValue: "30" },
   "--trust <file>": "trust file: the logs, witnesses and issuers that you trust",
   "--policy <file>": "C2SP policy file: its witnesses and quorum replace the trust file's",
@@ -44,6 +45,7 @@ export type VerifyOptions = OptionsOf<typeof verifyFlags> & {
 export function checkVerifyOptions(paths: readonly string[], options: VerifyOptions): void {
   if (options.offline && (options.server ?? options.ledger) !== undefined)
     throw new AttestryError("USAGE", "--offline uses no network, so it excludes --server and --ledger.");
+  if (options.genuine && options.inForce) throw new AttestryError("USAGE", "--genuine excludes --in-force.");
   if (paths.includes(standardInput) && paths.length > 1)
     throw new AttestryError("USAGE", 'Standard input ("-") cannot be combined with other paths.');
   for (const name of ["revision", "original"] as const)

@@ -77,7 +77,7 @@ describe("asking the notary", () => {
     for (const body of ['{"message":"no Route matched"}', ""]) {
       const url = await serve(t, (path) => (path === "/v1/status" ? status : undefined), body);
       const ran = await runJson(["verify", file, "--server", url, "--data", notary.data], { home });
-      assert.deepEqual([ran.code, ran.values[0].verdict, ran.values[0].warnings], [0, "verified", []]);
+      assert.deepEqual([ran.code, ran.values[0].verdict, ran.values[0].warnings], [3, "verified", []]);
       assert.equal(laterOf(ran).status, "unknown");
     }
   });
@@ -91,7 +91,7 @@ describe("asking the notary", () => {
     const asked: string[] = [];
     const url = await serve(t, (path) => (asked.push(path) && path === "/v1/status" ? shown : undefined), "");
     const ran = await runJson(["verify", file, "--trust", trust, "--server", url], { home });
-    assert.deepEqual([ran.code, ran.values[0].warnings, asked], [0, [], ["/v1/status", "/trust.json"]]);
+    assert.deepEqual([ran.code, ran.values[0].warnings, asked], [3, [], ["/v1/status", "/trust.json"]]);
     assert.match(laterOf(ran).detail, /other keys than the ones trusted for this log\.$/);
   });
 
@@ -107,7 +107,7 @@ describe("asking the notary", () => {
     const { values } = await runJson(["verify", file, "--offline"], { home });
     assert.deepEqual([values[0].verdict, existsSync(pins)], ["invalid", false]);
     writeFileSync(`${file}.proof`, encodeProofFile({ ...proof, receipts }));
-    assert.equal((await runJson(["verify", file, "--offline"], { home })).code, 0);
+    assert.equal((await runJson(["verify", file, "--offline"], { home })).code, 3);
     assert.equal(existsSync(pins), false);
   });
 

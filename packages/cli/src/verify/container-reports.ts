@@ -2,9 +2,10 @@
 import { belowManifest } from "@attestry/core";
 import type { JudgedDocument, JudgeResult } from "@attestry/core/client/judge";
 import { findSignatureFault } from "@attestry/core/internal/judge";
+import { createClipReportTracker } from "./clip-reports.ts";
 import { buildReport, type FileReport, type VerifyContext } from "./judge-exhibit.ts";
 import { describeFolder } from "./manifest-tracker.ts";
-import { missingFileReport } from "./missing-files.ts";
+import { missingFileReport, missingManifestReport, removedManifestReason } from "./missing-files.ts";
 
 type PathReport = FileReport & { readonly path: string };
 
@@ -47,13 +48,29 @@ export function listPrintedReports(path: string, { contents = [], ...report }: F
   return [{ ...first, container }, ...rest];
 }
 
+/** An opened mail or archive has the answers of its documents, as the command's exit code has. */
+export function withAnswersOfContents(path: string, report: FileReport): FileReport {
+  if (report.contents === undefined) return report;
+
+  const clipReports = createClipReportTracker([]);
+  const documents = listPrintedReports(path, report).filter((document) => !clipReports.defer(document.path, document));
+  const counted = [...documents, ...clipReports.finish().flatMap(({ report, caveat }) => (caveat ? [] : report))];
+
+  return {
+    ...report,
+    isReliable: counted.every(({ isReliable }) => isReliable),
+    isGenuine: counted.every(({ isGenuine }) => isGenuine),
+  };
+}
+
 async function describeDocument(
   { name, proof, found }: JudgedDocument,
   container: string,
   context: VerifyContext,
 ): Promise<PathReport> {
   const path = `${container}/${name}`;
-  if (found === undefined) return { ...missingFileReport(`${path}.proof`), path };
+  if (found === undefined)
+    return { ...(proof ? missingFileReport(`${path}.proof`) : missingManifestReport(removedManifestReason)), path };
   const { answer, digest } = found;
   const report = await buildReport(answer, context, { proofSource: proof && `${path}.proof` });
   const documentReport = answer.folder === undefined ? report : describeFolder(report, answer.folder ?? undefined);

@@ -46,7 +46,7 @@ const nextStepByCause: { readonly [cause in UnknownCause]?: string } = {
   stale: askServer,
   unvouched: useTrustFile,
   other_notary: useTrustFile,
-  row: "Ask the agency what the row holds today.",
+  row: "Ask the agency what the row holds today. To check only what the row held, add --genuine.",
   later_instruments: "Read the later instruments that refer to it.",
 };
 
@@ -63,6 +63,7 @@ export function describeNextStep(report: FileReport): string | undefined {
 function hasOwnAdvice(report: FileReport): boolean {
   const { verdict, summary, checks, ownEntry, ownProof, revisionLength, isCutShort, container } = report;
   if ((ownEntry ?? ownProof ?? revisionLength ?? isCutShort ?? container?.refusal) !== undefined) return true;
+  if (verdict === "verified" && report.outdatedTrust !== undefined) return true;
   if (verdict === "not_found") return !summary.includes(missingProofAdvice);
   return verdict === "invalid" && checks.length === 1; // the proof cannot be read, and the summary says how to restore it
 }

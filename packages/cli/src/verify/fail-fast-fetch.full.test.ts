@@ -63,7 +63,7 @@ test("a verdict without the notary's answer says so at its start, in JSON and in
     runJson(["verify", "a.pdf", ...silent], { home }),
   ]);
   assert.match(text.stdout, /^\? a\.pdf: verified, REVOCATION NOT CHECKED\. .* did not answer in time\./);
-  assert.match(text.stdout, /\n2 files: 2 verified \(REVOCATION NOT CHECKED for 2\)\.\n$/);
-  assert.deepEqual([json.code, json.values[0].verdict, json.values[0].unanswered], [0, "verified", true]);
+  assert.match(text.stdout, /\n2 files: 2 with an unknown result \(REVOCATION NOT CHECKED for 2\)\.\n$/);
+  assert.deepEqual([json.code, json.values[0].verdict, json.values[0].unanswered], [3, "verified", true]);
   assert.match(json.values[0].summary, /may have been revoked or replaced since/);
 });

@@ -17,7 +17,8 @@ export async function isPackaged(file: string, digest: Uint8Array, context: Veri
   const notary = context.reach ?? context.pins;
   const tests = testsByNotary.get(notary) ?? new Map<string, Promise<ExhibitTest>>();
   testsByNotary.set(notary, tests);
-  for (const path of listManifestsAbove(resolve(file))) {
+  const hasProof = (path: string): boolean => existsSync(path) && existsSync(defaultProofPath({ path }));
+  for (const path of listManifestPathsAbove(file).filter(hasProof)) {
     const test = tests.get(path) ?? loadExhibitTest(path, context);
     tests.set(path, test);
     if ((await test)(toComparablePath(file), encodeHex(digest))) return true;
@@ -25,13 +26,10 @@ export async function isPackaged(file: string, digest: Uint8Array, context: Veri
   return false;
 }
 
-/** Those that have a proof beside them, the nearest first. */
-function listManifestsAbove(file: string): string[] {
-  const folder = dirname(file);
-  if (folder === file) return [];
-  const path = join(folder, manifestName);
-  const hasProof = existsSync(path) && existsSync(defaultProofPath({ path }));
-  return [...(hasProof ? [path] : []), ...listManifestsAbove(folder)];
+/** The paths at which a manifest would cover the file, the nearest first. */
+export function listManifestPathsAbove(file: string): string[] {
+  const folder = dirname(resolve(file));
+  return folder === file ? [] : [join(folder, manifestName), ...listManifestPathsAbove(folder)];
 }
 
 async function loadExhibitTest(path: string, context: VerifyContext): Promise<ExhibitTest> {

@@ -1,13 +1,7 @@
 /** Calls core's `judgeContent`, and turns its result into a report. */
 
 import type { Verdict } from "@attestry/core";
-import {
-  type Exhibit,
-  type JudgeContext,
-  type JudgedContent,
-  judgeContent,
-  type Standing,
-} from "@attestry/core/client/judge";
+import { type Exhibit, type JudgeContext, type JudgedContent, judgeContent } from "@attestry/core/client/judge";
 import { mayTrustBeOutdated } from "@attestry/core/internal/may-be-outdated";
 import { describeResult, type FileReport, type ReportContext } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
@@ -35,16 +29,19 @@ export const exitCodeByVerdict: Readonly<Record<Verdict, ExitCode>> = {
   incomplete: 3,
 };
 
-const exitCodeByStanding: Readonly<Record<Standing["state"], ExitCode>> = {
-  in_force: 0,
-  ended: 1,
-  disputed: 1,
-  unknown: 3,
-};
+/**
+ * What a run's exit code answers. `reliable`: may I rely on this? `genuine`: is it unchanged, even if it has ended?
+ * `in_force`: is it shown to be in force, which neither an offline run nor a stored file is excused from?
+ */
+export type Question = "reliable" | "genuine" | "in_force";
 
-/** @param mustBeInForce whether `--in-force` was given */
-export function exitCodeOf({ verdict, standing }: FileReport, mustBeInForce: boolean): ExitCode {
-  return exitCodeByVerdict[verdict] || (mustBeInForce ? exitCodeByStanding[standing.state] : 0);
+export function exitCodeOf(report: FileReport, question: Question): ExitCode {
+  const { isReliable, isGenuine, verdict, standing } = report;
+  const answers = { reliable: isReliable, genuine: isGenuine, in_force: isReliable && standing.state === "in_force" };
+  if (answers[question]) return 0;
+
+  const hasEnded = standing.state === "ended" || standing.state === "disputed";
+  return exitCodeByVerdict[verdict] || (hasEnded ? 1 : 3);
 }
 
 /** The user may have been given a proof from a log that is not known here yet, so its keys are taken from the proof. */

@@ -1,17 +1,18 @@
 /** Compares folders with their manifests. The result is part of the verdict on the manifest itself. */
 
-import { statSync } from "node:fs";
+import { existsSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestName } from "@attestry/core";
 import { judgeFolder } from "@attestry/core/internal/judge";
-import { unknownStanding } from "@attestry/core/internal/standing";
 import { type ManifestReport, manifestVerdict, type PresentFile } from "@attestry/core/manifest";
 import { asAttestryError } from "../file-errors.ts";
 import { toComparablePath } from "../files/bag-paths.ts";
 import { listHiddenFiles } from "../files/hidden-files.ts";
 import { readManifest } from "../files/read-manifest.ts";
 import { formatNumber } from "../terminal/progress.ts";
+import { listManifestPathsAbove } from "./is-packaged.ts";
 import type { FileReport } from "./judge-exhibit.ts";
+import { missingManifestReport, removedManifestReason } from "./missing-files.ts";
 
 export interface ManifestTracker {
   /** Records a file that was found on the disk, with its hash if it could be read. */
@@ -19,9 +20,10 @@ export interface ManifestTracker {
   /** If the file is a manifest in a folder that the user named, saves its report for `finish` and returns true. */
   defer(path: string, report: FileReport): boolean;
   /** Records a document that was given a verdict. @param isInContainer whether the document is in a mail or archive */
-  addDocument(name: string, isInContainer: boolean): void;
+  addDocument(name: string, report: FileReport, isInContainer: boolean): void;
   /**
-   * Returns the deferred reports. If manifests are required, it adds a report for documents that no manifest covers.
+   * Returns the deferred reports. It adds a report for a missing manifest, if the options or a document's proof call
+   * for one.
    */
   finish(): Promise<(readonly [path: string, report: FileReport | AttestryError])[]>;
 }
@@ -41,6 +43,7 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
   const deferred: [string, FileReport][] = [];
   const manifests: string[] = [];
   const documents: string[] = [];
+  const listedDocuments: string[] = [];
   const isCovered = (path: string, manifestPaths: readonly string[]): boolean =>
     manifestPaths.some((manifest) => path === manifest || belowManifest(manifest, path) !== undefined);
   const compare = ([path, report]: [string, FileReport]): [string, FileReport | AttestryError] => {
@@ -49,6 +52,17 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
     } catch (error) {
       return [path, asAttestryError(error)];
     }
+  };
+  const reportMissingManifest = (): [string, FileReport][] => {
+    const isUncovered = (name: string): boolean => !isCovered(toComparablePath(name), manifests);
+    const required = documents.find(isUncovered);
+    // Whoever names a subfolder of a listed folder asks only about that subfolder.
+    const document =
+      required ?? listedDocuments.find((name) => isUncovered(name) && !listManifestPathsAbove(name).some(existsSync));
+    if (document === undefined) return [];
+
+    const reason = required === undefined ? removedManifestReason : `No manifest covers ${document}`;
+    return [[join(dirname(document), manifestName), missingManifestReport(reason)]];
   };
   return {
     addFile(path, digest) {
@@ -60,7 +74,9 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
       deferred.push([path, report]);
       return true;
     },
-    addDocument(name, isInside) {
+    addDocument(name, { statement }, isInside) {
+      if (statement?.isListed && !isInside && isCovered(toComparablePath(name), rootManifestPaths))
+        listedDocuments.push(name);
       if (!requiresManifest) return;
       documents.push(name);
       if (isInside && isManifestPath(name)) manifests.push(toComparablePath(name));
@@ -69,19 +85,13 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
       const hiddenEntries = deferred.length === 0 ? [] : await listHiddenFiles(paths, exclude);
       for (const [path, hash] of new Map(hiddenEntries.map(([path, hash]) => [toComparablePath(path), hash])))
         files.push([path, hash]);
-      const uncoveredDocument = documents.find((name) => !isCovered(toComparablePath(name), manifests));
-      const missingManifestReports =
-        uncoveredDocument === undefined
-          ? []
-          : [[join(dirname(uncoveredDocument), manifestName), missingManifestReport(uncoveredDocument)] as const];
-      return [...deferred.map(compare), ...missingManifestReports];
+      return [...deferred.map(compare), ...reportMissingManifest()];
     },
   };
 }
 
 /**
- * Compares a verified manifest with its folder, and adds the result to the manifest's report. A report with any other
- * verdict is returned unchanged.
+ * Compares a verified manifest with its folder, and adds the result to the manifest's report.
  */
 function compareWithFolder(
   report: FileReport,
@@ -89,8 +99,9 @@ function compareWithFolder(
   bytes: Uint8Array,
   files: Iterable<PresentFile>,
 ): FileReport {
-  const { verdict, standing, folder } = judgeFolder(report, { path, bytes, files });
-  return folder === undefined ? report : describeFolder({ ...report, verdict, standing }, folder ?? undefined);
+  const { verdict, standing, isReliable, isGenuine, folder } = judgeFolder(report, { path, bytes, files });
+  const judgedReport = { ...report, verdict, standing, isReliable, isGenuine };
+  return folder === undefined ? judgedReport : describeFolder(judgedReport, folder ?? undefined);
 }
 
 /** Adds to the report on a manifest how its folder differs from it. */
@@ -123,10 +134,4 @@ function formatDifferenceCounts(report: ManifestReport): string {
 /** Lists each file that differs from the manifest, with the kind of difference, such as "missing". */
 export function listDifferences(report: ManifestReport): [kind: string, path: string][] {
   return differenceKinds.flatMap((kind) => report[kind].map((path): [string, string] => [kind, path]));
-}
-
-function missingManifestReport(document: string): FileReport {
-  const summary = `No manifest covers ${document}, so files may have been removed. Name the whole folder; if its manifest is gone, ask for it.`;
-  const checks = [{ name: "proof", status: "fail", detail: summary, trust: "the option --manifest" }] as const;
-  return { verdict: "not_found", standing: unknownStanding("unproven"), summary, checks, later: [], warnings: [] };
 }

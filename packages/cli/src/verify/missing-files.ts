@@ -3,7 +3,7 @@
 import { globSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { encodeHex, isAttestryError, type ProofFile } from "@attestry/core";
-import { unknownStanding } from "@attestry/core/internal/standing";
+import { unproven } from "@attestry/core/internal/judge";
 import { fromBagProofFile } from "../files/bag-paths.ts";
 import { findPatternsMatchingFolders } from "../files/exclude.ts";
 import { readProof } from "../files/read-proof.ts";
@@ -78,6 +78,15 @@ export function missingFileReport(proof: string): FileReport {
   return createReport("not_found", "fail", summary, proof);
 }
 
+/** @param reason why a manifest is expected */
+export function missingManifestReport(reason: string): FileReport {
+  const summary = `${reason}, so files may have been removed. Ask for the whole folder with its manifest. To check single files, name them.`;
+  const checks = [{ name: "proof", status: "fail", detail: summary, trust: "the folder's contents" }] as const;
+  return { verdict: "not_found", ...unproven, summary, checks, later: [], warnings: [] };
+}
+
+export const removedManifestReason = "The proofs say that a manifest lists these files, but that manifest is missing";
+
 /**
  * The report for an unused proof in the folder of proofs. Its verdict is `incomplete`, since that folder may also hold
  * proofs of files that the user did not name.
@@ -94,5 +103,5 @@ function createReport(
   proof: string,
 ): FileReport {
   const checks = [{ name: "proof", status, detail: summary, trust: "the proof file's name" }] as const;
-  return { verdict, standing: unknownStanding("unproven"), summary, checks, later: [], proof, warnings: [] };
+  return { verdict, ...unproven, summary, checks, later: [], proof, warnings: [] };
 }

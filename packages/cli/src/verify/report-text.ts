@@ -7,7 +7,7 @@ import { type Output, sanitize } from "../terminal/output.ts";
 import { describeBasis, describeConfirmations, describeOtherParties } from "./describe-basis.ts";
 import { describeFailedChecks, describeNextStep } from "./describe-failure.ts";
 import { describeLedger } from "./describe-ledger.ts";
-import { exitCodeOf, type FileReport } from "./judge-exhibit.ts";
+import { exitCodeOf, type FileReport, type Question } from "./judge-exhibit.ts";
 import { listDifferences } from "./manifest-tracker.ts";
 
 const verdictLabels: Readonly<Record<Verdict, string>> = {
@@ -44,41 +44,32 @@ export function isRevocationUnchecked({ standing, unanswered }: FileReport): boo
 }
 
 function caveatLabelOf(report: FileReport): string | undefined {
-  const { standing, currentAsOf } = report;
+  const { standing } = report;
   if (standing.state !== "unknown") return undefined;
-  if (isRevocationUnchecked(report)) return notCheckedLabel;
-  // A proof without a status proof does not claim to hold today, so offline it is plainly "verified".
-  return standing.cause === "unvouched" && currentAsOf === undefined ? undefined : caveatLabels[standing.cause];
+  return isRevocationUnchecked(report) ? notCheckedLabel : caveatLabels[standing.cause];
 }
 
 /** A paper that has ended is named by the reason alone, whatever its verdict. */
-function verdictLabelOf(report: FileReport): string {
-  const { verdict, standing, ownEntry, ownProof, segments } = report;
+function verdictLabelOf(report: FileReport, question: Question): string {
+  const { verdict, standing, isGenuine, ownEntry, ownProof, segments } = report;
   if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
   if ((ownEntry ?? ownProof) !== undefined) return "HAS ANOTHER PROOF";
   if (standing.state === "ended" || standing.state === "disputed") {
     const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
-    return verdict === "verified" ? `genuine, but ${word}` : word;
+    return isGenuine && (verdict === "verified" || question === "genuine") ? `genuine, but ${word}` : word;
   }
   if (standing.state === "unknown" && standing.cause === "stored") return "stored, not certified";
   const caveat = verdict === "verified" ? caveatLabelOf(report) : undefined;
   return caveat === undefined ? verdictLabels[verdict] : `${verdictLabels[verdict]}, ${caveat}`;
 }
 
-/** Only what is in force is green. An unknown standing passes only if the user did not ask about it. */
-function appearanceOf(
-  { verdict, standing }: FileReport,
-  mustBeInForce: boolean,
-): {
-  color: "green" | "yellow" | "red";
-  symbol: string;
-} {
-  if (standing.state === "in_force" && standing.order?.correctedOn === undefined)
-    return { color: "green", symbol: "✓" };
+/** Only what is in force is green. Any other file that passes, such as one checked offline, has a yellow check mark. */
+function appearanceOf(report: FileReport, question: Question): { color: "green" | "yellow" | "red"; symbol: string } {
+  const { isReliable, standing } = report;
+  const exitCode = exitCodeOf(report, question);
+  if (exitCode === 0) return { color: isReliable && standing.state === "in_force" ? "green" : "yellow", symbol: "✓" };
   if (standing.state === "in_force" || standing.state === "disputed") return { color: "yellow", symbol: "!" };
-  if (standing.state === "unknown" && verdict === "verified")
-    return { color: "yellow", symbol: mustBeInForce || standing.cause in caveatLabels ? "?" : "✓" };
-  return verdict === "incomplete" ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };
+  return exitCode === 3 ? { color: "yellow", symbol: "?" } : { color: "red", symbol: "✗" };
 }
 
 /** The verdict's own label would blame the content, when the file could not be read as a whole. */
@@ -92,15 +83,17 @@ const causeSentences: { readonly [cause in UnknownCause]?: string } = {
   stale: "It may have been revoked or replaced since.",
   row: "It shows only what the row held at the time of the scan.",
   later_instruments: "On record.",
-  source: "No one has said whether the sealed document behind it is still in force. Ask that document's notary.",
+  source: "No one has said whether the document behind it is still in force. Ask that document's notary.",
 };
 
 /** The standing, if the label does not say it. */
 function standingSentenceOf(report: FileReport): string | undefined {
-  const { verdict, standing, vouchedBy, currentAsOf, behindSteps, issuedBy } = report;
+  const { verdict, standing, isReliable, asked, vouchedBy, currentAsOf, behindSteps, issuedBy } = report;
   if (verdict !== "verified" || standing.state === "ended" || standing.state === "disputed") return undefined;
   if (vouchedBy?.signer === "nobody") return "NOBODY VOUCHES FOR IT.";
-  if (standing.state === "unknown") return causeSentences[standing.cause];
+  if (standing.state === "unknown")
+    return causeSentences[standing.cause] ?? (isReliable && asked === undefined ? causeSentences.not_asked : undefined);
+  if (!isReliable) return "The order is in force, but THIS COPY HAS A MISTAKE.";
   if (standing.state === "in_force" && standing.isOnRecord) return "On record.";
   if (currentAsOf !== undefined && report.unanswered) return "It was in force then.";
   const isFiled = behindSteps !== undefined || issuedBy?.capacity === "copy";
@@ -108,12 +101,12 @@ function standingSentenceOf(report: FileReport): string | undefined {
 }
 
 /** Scripts read the words up to the first period, so the standing is a sentence of its own. */
-function formatHeadline(file: string, report: FileReport, output: Output, mustBeInForce: boolean): string {
+function formatHeadline(file: string, report: FileReport, output: Output, question: Question): string {
   const { verdict, currentAsOf, vouchedBy } = report;
-  const { color, symbol } = appearanceOf(report, mustBeInForce);
+  const { color, symbol } = appearanceOf(report, question);
   const isCurrent = verdict === "verified" && currentAsOf !== undefined && vouchedBy?.signer !== "nobody";
   const asOf = isCurrent ? `, current as of ${formatUtcTime(currentAsOf)}` : "";
-  const label = unreadLabelOf(report) ?? verdictLabelOf(report);
+  const label = unreadLabelOf(report) ?? verdictLabelOf(report, question);
   const start = `${output.style([color, "bold"], `${symbol} ${sanitize(file)}: ${label}`)}${asOf}.`;
   return `${start} ${standingSentenceOf(report) ?? ""}`.trimEnd();
 }
@@ -123,19 +116,19 @@ export type DetailLevel = "hash" | "brief" | "all";
 
 export interface VerdictFormat {
   readonly level: DetailLevel;
-  /** Whether `--in-force` was given. */
-  readonly mustBeInForce: boolean;
+  readonly question: Question;
 }
 
 type Row = readonly [name: string, text: string];
 
 export function formatVerdictLines(file: string, report: FileReport, output: Output, format: VerdictFormat): string[] {
-  const { level, mustBeInForce } = format;
-  const headline = formatHeadline(file, report, output, mustBeInForce);
-  const nextStep = exitCodeOf(report, mustBeInForce) === 0 ? undefined : describeNextStep(report);
+  const { level, question } = format;
+  const headline = formatHeadline(file, report, output, question);
+  const hasPassed = exitCodeOf(report, question) === 0;
+  const nextStep = hasPassed ? undefined : describeNextStep(report);
   const lastLines = [
     ...formatDifferenceLines(report),
-    ...(level === "all" ? [] : describeFailedChecks(report).map(formatDetailRow)),
+    ...(level === "all" || hasPassed ? [] : describeFailedChecks(report).map(formatDetailRow)),
     ...(nextStep === undefined ? [] : [formatDetailRow(["what to do", nextStep])]),
   ];
 

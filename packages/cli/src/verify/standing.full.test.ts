@@ -1,4 +1,7 @@
-/** Each kind of paper, with each way to end, in each place of checking: all give the same standing. */
+/**
+ * The promises about verdicts (docs/reference/promises.md). Each kind of paper, with each way to end, in each place of
+ * checking: all give the same standing, and the same answer to whether one may rely on the paper.
+ */
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { join } from "node:path";
@@ -22,11 +25,22 @@ import { verifyFile } from "../library/verify.ts";
 const secondVerifier = join(import.meta.dirname, "../../../../examples/verify.py");
 const noPython = spawnSync("python3", ["--version"]).status !== 0 && "needs python3";
 
-const wordOf = (standing: Standing): StandingWord => (standing.state === "ended" ? standing.reason : standing.state);
+function wordOf(standing: Standing): StandingWord {
+  if (standing.state === "unknown" && (standing.cause === "stored" || standing.cause === "pending"))
+    return standing.cause;
+  return standing.state === "ended" ? standing.reason : standing.state;
+}
 const byName = <T>(papers: readonly Paper[], expectationOf: (paper: Paper) => T): Record<string, T> =>
   Object.fromEntries(papers.map((paper) => [paper.name, expectationOf(paper)]));
 const wordsOf = (reports: readonly Json[]): Record<string, StandingWord> =>
   Object.fromEntries(reports.map(({ file, standing }) => [file, wordOf(standing)]));
+const exitCodeOf = (standing: StandingWord): number =>
+  (({ in_force: 0, stored: 0, unknown: 3, pending: 3 }) as Record<string, number>)[standing] ?? 1;
+const isReliable = ({ standing }: Paper): boolean => exitCodeOf(standing) === 0;
+/** Offline, a genuine paper passes unless its own proof speaks against it. */
+const offlineExitCodeOf = ({ offline = "in_force" }: Paper): number => exitCodeOf(offline);
+const answersOf = (reports: readonly Json[], member = "isReliable"): Record<string, boolean> =>
+  Object.fromEntries(reports.map((report) => [report.file, report[member]]));
 const jwtPartOf = (jwt: string): Json => JSON.parse(Buffer.from(jwt.split(/[.~]/)[1] ?? "", "base64url").toString());
 
 /** The standing as a person sees it: by the banner's color, its headline and its sentence. */
@@ -35,9 +49,12 @@ async function readBanner(page: Page): Promise<StandingWord> {
   const title = await banner.locator("h2").innerText();
   if (/verdict--(good|fair)/.test((await banner.getAttribute("class")) ?? "")) return "in_force";
   const text = await banner.innerText();
-  const headlines = Object.entries({ ...verdicts.standing.ended, disputed: verdicts.standing.disputed });
-  return (headlines.find(([, headline]) => headline.title === title && text.includes(headline.sentence))?.[0] ??
-    "unknown") as StandingWord;
+  const { disputed, pending, stored } = verdicts.standing;
+  const headlines = Object.entries({ ...verdicts.standing.ended, disputed, pending, stored });
+  const [word] = headlines.find(([, headline]) => headline.title === title && text.includes(headline.sentence)) ?? [];
+  // The page behind a certificate's code has no file to compare, so it is not green even if the entry is in force.
+  const isRegistered = title === verdicts.outcomes.registered.title;
+  return (word ?? (isRegistered ? "in_force" : "unknown")) as StandingWord;
 }
 
 test("a paper has one standing, wherever it is checked", { skip: noPlaces }, async (t) => {
@@ -68,6 +85,11 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
   await t.test("the command", async () => {
     const { values } = await verify(...names, "--server", server.url);
     assert.deepEqual(wordsOf(values), expected);
+    assert.deepEqual(answersOf(values), byName(papers, isReliable));
+    assert.deepEqual(
+      answersOf(values, "isGenuine"),
+      byName(papers, () => true),
+    );
     const found = Object.fromEntries(values.map(({ file, verdict }) => [file, verdict]));
     assert.deepEqual(
       found,
@@ -75,52 +97,56 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
     );
   });
 
-  await t.test("the command's headline, and its exit code with and without --in-force", async () => {
-    for (const [name, label, plainCode, inForceCode] of [
-      [
-        "open-mortgage-copy.pdf",
-        /^✓ \S+ verified\. On record\..*copy of instrument.*Assignment.*not prove ownership/s,
-        0,
-        0,
-      ],
+  await t.test("the command's exit code, for the papers of each standing", async () => {
+    for (const [standing, group] of Map.groupBy(papers, ({ standing }) => standing)) {
+      const args = [...group.map(({ name }) => name), "--server", server.url];
+      assert.equal((await verify(...args)).code, exitCodeOf(standing), standing);
+      assert.equal((await verify(...args, "--genuine")).code, 0, standing);
+    }
+  });
+
+  await t.test("the command's headline", async () => {
+    for (const [name, label] of [
+      ["open-mortgage-copy.pdf", /^✓ \S+ verified\. On record\..*copy of instrument.*Assignment.*not prove ownership/s],
       [
         "revoked-power-copy.pdf",
         /^\? \S+ verified, NOT KNOWN TO BE IN FORCE\. On record\..*Other \d{4}-\d+ of .*"WREN"/s,
-        0,
-        3,
       ],
-      ["released-mortgage-copy.pdf", /^✗ \S+ genuine, but RELEASED\. .* recorded as \d{4}-\d+/, 0, 1],
-      ["permit-signed-before-copy.pdf", /^! \S+ genuine, but DISPUTED\. .*"issued in error"/, 0, 1],
-      ["struck-lien-scan.pdf", /^✗ \S+ VOID\. .*court order recorded as \d{4}-\d+/, 1, 1],
-      ["license-revoked-certificate.pdf", /^✗ \S+ REVOKED\. (?!.*urn:)/, 1, 1],
-      ["license-applied.pdf", /verified, but NOT IN FORCE YET/, 0, 3],
+      ["released-mortgage-copy.pdf", /^✗ \S+ genuine, but RELEASED\. .* recorded as \d{4}-\d+/],
+      ["permit-signed-before-copy.pdf", /^! \S+ genuine, but DISPUTED\. .*"issued in error"/],
+      ["struck-lien-scan.pdf", /^✗ \S+ VOID\. .*court order recorded as \d{4}-\d+/],
+      ["license-revoked-certificate.pdf", /^✗ \S+ REVOKED\. (?!.*urn:)/],
+      ["license-applied.pdf", /verified, but NOT IN FORCE YET/],
     ] as const) {
       const args = ["verify", name, "--trust", trust, "--server", server.url];
-      const plain = await run(args, { home });
-      assert.match(plain.stdout, label);
-      assert.equal(plain.code, plainCode, name);
-      assert.equal((await run([...args, "--in-force"], { home })).code, inForceCode, name);
+      assert.match((await run(args, { home })).stdout, label);
     }
-    assert.equal((await verify("file-in-force.txt", "--offline")).code, 0);
+  });
+
+  await t.test("--in-force excuses neither an offline check nor a stored file", async () => {
+    assert.equal((await verify("file-in-force.txt", "--server", server.url, "--in-force")).code, 0);
     assert.equal((await verify("file-in-force.txt", "--offline", "--in-force")).code, 3);
+    assert.equal((await verify("file-stored.txt", "--server", server.url, "--in-force")).code, 3);
   });
 
   await t.test("the library", async () => {
-    for (const { name, standing } of sampleCases(papers, 8)) {
-      const report = await verifyFile(join(home, name), { server: server.url, trust, data: home });
-      assert.equal(wordOf(report.standing), standing, name);
+    for (const paper of papers) {
+      const report = await verifyFile(join(home, paper.name), { server: server.url, trust, data: home });
+      assert.deepEqual([wordOf(report.standing), report.isReliable], [paper.standing, isReliable(paper)], paper.name);
     }
   });
 
   await t.test("the API", async () => {
-    for (const { name, bytes, proof, standing } of sampleCases(
-      papers.filter(({ name }) => !name.endsWith("jwt")),
-      16,
-    )) {
-      const [path, body] = name.endsWith(".pdf")
-        ? ["/v1/verify/pdf", { pdf: encodeBase64(bytes) }]
-        : ["/v1/verify", { sha256: encodeHex(sha256(bytes)), proof: proof && encodeBase64(proof) }];
-      assert.equal(wordOf((await (await server.fetch(path, postJson(body))).json()).standing), standing, name);
+    for (const paper of papers) {
+      const ask = async (path: string, body: object): Promise<Json> =>
+        (await server.fetch(path, postJson({ ...body, proof: paper.proof && encodeBase64(paper.proof) }))).json();
+      const hash = encodeHex(sha256(paper.bytes));
+
+      const report = await (paper.name.endsWith(".txt")
+        ? ask("/v1/verify", { sha256: hash, hasNoProofInside: true })
+        : ask("/v1/verify/pdf", { pdf: encodeBase64(paper.bytes) }));
+      assert.deepEqual([wordOf(report.standing), report.isReliable], [paper.standing, isReliable(paper)], paper.name);
+      if (!isReliable(paper)) assert.equal((await ask("/v1/verify", { sha256: hash })).isReliable, false, paper.name);
     }
   });
 
@@ -129,6 +155,12 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
     assert.deepEqual(
       wordsOf(values),
       byName(papers, ({ offline = "unknown" }) => offline),
+    );
+    // A recorded scan and a wallet's credential carry no proof, so offline nothing shows that they are genuine.
+    const hasProof = ({ name }: Paper): boolean => !/(?<!sealed)-scan\.pdf$|-wallet\./.test(name);
+    assert.deepEqual(
+      answersOf(values),
+      byName(papers, (paper) => hasProof(paper) && offlineExitCodeOf(paper) === 0),
     );
   });
 
@@ -145,11 +177,16 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
   await t.test("the second verifier, where it can tell", { skip: noPython }, () => {
     const covered = papers.filter(({ name }) => /^(file|sealed)-|-(copy|stamped|certificate)\.pdf$/.test(name));
     const shown = covered.filter(({ offline }) => offline !== undefined);
-    for (const { name, offline = "unknown" } of new Set([...shown, ...sampleCases(covered, 2)])) {
-      const args = [secondVerifier, join(home, name), "--trust", trust, "--json", "--in-force"];
-      const { stdout, status } = spawnSync("python3", args, { encoding: "utf8" });
-      assert.equal(wordOf(JSON.parse(stdout).standing), offline, name);
-      assert.equal(status, offline === "unknown" ? 3 : 1, name);
+    for (const paper of new Set([...shown, ...sampleCases(covered, 2)])) {
+      const { name, offline = "unknown" } = paper;
+      const args = [secondVerifier, join(home, name), "--trust", trust, "--json"];
+      const { stdout, stderr, status } = spawnSync("python3", args, { encoding: "utf8" });
+      assert.equal(wordOf(JSON.parse(stdout).standing), offline === "stored" ? "unknown" : offline, name);
+      assert.deepEqual(
+        [status, JSON.parse(stdout).isReliable, stderr],
+        [offlineExitCodeOf(paper), status === 0, ""],
+        name,
+      );
     }
   });
 
@@ -159,12 +196,14 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
     "permit-signed-after-copy.pdf",
     "license-expired-certificate.pdf",
     "struck-lien-extract.pdf",
+    "entry-revoked-certificate.pdf",
   ];
   const withLooked = (sample: readonly Paper[]): Set<Paper> =>
     new Set([...papers.filter(({ name }) => looked.includes(name)), ...sample]);
 
   await t.test("the portal", async () => {
-    for (const paper of withLooked(sampleCases(papers, 3))) {
+    const oneOfEachStanding = new Map(papers.map((paper) => [paper.standing, paper])).values();
+    for (const paper of withLooked([...oneOfEachStanding, ...sampleCases(papers, 3)])) {
       await drop(paper, reader);
       assert.equal(await readBanner(page), paper.standing, paper.name);
       if (looked.includes(paper.name)) await look(page, `standing-file-${paper.name}`);

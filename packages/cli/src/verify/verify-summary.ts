@@ -6,7 +6,7 @@ import { describeMirrorAge } from "@attestry/core/internal/report";
 import type { ExitCode } from "../command.ts";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { formatNumber } from "../terminal/progress.ts";
-import type { FileReport } from "./judge-exhibit.ts";
+import type { FileReport, Question } from "./judge-exhibit.ts";
 import { isRevocationUnchecked, notCheckedLabel } from "./report-text.ts";
 
 export interface VerifySummary {
@@ -18,17 +18,10 @@ export interface VerifySummary {
   formatLines(): string[];
 }
 
-const inForceLabels = [
-  "in force",
-  "not in force, or with a negative verdict",
-  "that could not be read",
-  "with an unknown result",
-];
-const resultLabels = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
+const labels = ["verified", "with a negative verdict", "that could not be read", "with an unknown result"];
 
 /** @param hasTrustFile whether the logs' keys come from a trust file */
-export function createVerifySummary(hasTrustFile: boolean, mustBeInForce: boolean): VerifySummary {
-  const labels = mustBeInForce ? inForceLabels : resultLabels;
+export function createVerifySummary(hasTrustFile: boolean, question: Question): VerifySummary {
   const countByExitCode: Record<ExitCode, number> = { 0: 0, 1: 0, 2: 0, 3: 0 };
   const caveats = new Map<string, number>();
   const trustFileUrls = new Set<string>();
@@ -40,7 +33,7 @@ export function createVerifySummary(hasTrustFile: boolean, mustBeInForce: boolea
       countByExitCode[exit]++;
       mirrorAsOf ??= report?.mirrorAsOf;
       if (report?.asked?.source === "trust_file") trustFileUrls.add(report.asked.url);
-      if (report?.verdict !== "verified") return;
+      if (report === undefined || (report.verdict !== "verified" && exit !== 0)) return;
       if (isRevocationUnchecked(report)) unansweredCount++;
       for (const caveat of caveatsOf(report, hasTrustFile)) caveats.set(caveat, (caveats.get(caveat) ?? 0) + 1);
     },
@@ -51,7 +44,7 @@ export function createVerifySummary(hasTrustFile: boolean, mustBeInForce: boolea
       const parts = Object.values(countByExitCode).flatMap((count, exit) =>
         count === 0
           ? []
-          : `${formatNumber(count)} ${labels[exit]}${exit === (mustBeInForce ? 3 : 0) ? uncheckedNote : ""}`,
+          : `${formatNumber(count)} ${labels[exit]}${exit === (question === "genuine" ? 0 : 3) ? uncheckedNote : ""}`,
       );
       return [
         ...(fileCount() > countByExitCode[2] ? [`Checked at ${formatUtcTime(Math.floor(Date.now() / 1000))}.`] : []),

@@ -13,6 +13,8 @@ const firstDay = new Date().toISOString().slice(0, 10); // midnight may pass whi
 
 // One notary serves all of these tests; each has a folder of its own below `home`.
 const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
+/** The server's folder has its keys pinned, as after an earlier contact. */
+const offline = ["--offline", "--data", notary.data];
 
 /** A folder with one notarized file. */
 async function notarized(name: string): Promise<{ home: string; file: string; proof: string }> {
@@ -29,7 +31,7 @@ describe("verify", { concurrency: 2 }, () => {
   test("a file verifies by its proof alone, and its log's keys are pinned only at a contact with the notary", async () => {
     const { home, file, proof } = await notarized("alone");
     const { code, values } = await runJson(["verify", file, "--offline"], { home });
-    assert.equal(code, 0);
+    assert.equal(code, 3, "no one vouches for it yet");
     assert.equal(values.length, 1);
     const [report] = values;
     assert.equal(report.verdict, "verified");
@@ -43,10 +45,14 @@ describe("verify", { concurrency: 2 }, () => {
       assert.ok(detail.length > 0 && trust.length > 0, name);
     }
     const log = report.checks.find(({ name }: { name: string }) => name === "log");
-    assert.match((await run(["verify", file, "--offline"], { home })).stdout, /: verified\. NOBODY VOUCHES FOR IT\.\n/);
+    assert.match(
+      (await run(["verify", file, "--offline"], { home })).stdout,
+      /: verified, NOT KNOWN TO BE IN FORCE\. NOBODY VOUCHES FOR IT\.\n/,
+    );
     assert.match(log.trust, /^no one: .* the proof file itself$/);
     await run(["verify", file, "--server", notary.url], { home });
     const again = await runJson(["verify", file, "--offline"], { home });
+    assert.equal(again.code, 0);
     const pinned = again.values[0].checks.find(({ name }: { name: string }) => name === "log");
     assert.match(pinned.trust, /pinned at first contact on \d{4}-\d\d-\d\d/);
   });
@@ -179,10 +185,10 @@ describe("verify", { concurrency: 2 }, () => {
     assert.deepEqual([named.code, named.values[0].error.code], [2, "USAGE_FILE"]);
   });
 
-  test("a proof verifies without its notary, and the report says what could not be asked", async () => {
+  test("without its notary, a genuine file does not pass, and the report says what could not be asked", async () => {
     const { home, file } = await notarized("unreachable");
     const { code, values } = await runJson(["verify", file, "--server", "http://127.0.0.1:9"], { home });
-    assert.deepEqual([code, values[0].verdict], [0, "verified"]);
+    assert.deepEqual([code, values[0].verdict], [3, "verified"]);
     const later = values[0].checks.at(-1);
     assert.equal(later.status, "unknown");
     assert.match(later.detail, /cannot be reached/);
@@ -262,7 +268,7 @@ describe("verify", { concurrency: 2 }, () => {
     const kept = await runJson(["verify", a, ...at(forked)], { home: root });
     await forked.stop();
     for (const { code, values } of [lost, replaced]) {
-      assert.deepEqual([code, values[0].verdict], [0, "verified"]);
+      assert.deepEqual([code, values[0].verdict], [3, "verified"]);
       assert.match(
         values[0].warnings[0],
         /^WARNING: entry 1 of this log is proven, but the notary at .* was rewritten/,
@@ -276,14 +282,14 @@ describe("verify", { concurrency: 2 }, () => {
     const bad = join(home, "bad.pdf");
     writeFileSync(bad, "another");
     writeFileSync(`${bad}.proof`, readFileSync(`${file}.proof`));
-    const { code, values } = await runJson(["verify", file, bad, join(home, "missing.pdf"), "--offline"], { home });
+    const { code, values } = await runJson(["verify", file, bad, join(home, "missing.pdf"), ...offline], { home });
     assert.equal(code, 1);
     const byFile = Object.fromEntries(values.map((value) => [value.file, value.verdict ?? value.error.code]));
     assert.deepEqual(byFile, { [file]: "verified", [bad]: "altered", [join(home, "missing.pdf")]: "USAGE_FILE" });
-    assert.equal((await run(["verify", `${home}/*.pdf`, "--offline"], { home })).code, 1);
+    assert.equal((await run(["verify", `${home}/*.pdf`, ...offline], { home })).code, 1);
     rmSync(bad);
-    assert.equal((await run(["verify", `${home}/*.pdf`, "--offline"], { home })).code, 0);
-    const text = await run(["verify", file, join(home, "missing.pdf"), "--offline"], { home });
+    assert.equal((await run(["verify", `${home}/*.pdf`, ...offline], { home })).code, 0);
+    const text = await run(["verify", file, join(home, "missing.pdf"), ...offline], { home });
     assert.equal(text.code, 2);
     assert.match(text.stdout, /2 files: 1 verified, 1 that could not be read\.\n$/);
   });
@@ -295,8 +301,8 @@ describe("verify", { concurrency: 2 }, () => {
     const options = { home: folder };
     assert.equal((await run(["notarize", "in", "--out", "proofs", ...notaryArgs], options)).code, 0);
     assert.deepEqual(readdirSync(join(folder, "proofs/a")), ["deed.pdf.proof"]);
-    assert.equal((await run(["verify", "in", "--proof", "proofs", "--offline"], options)).code, 0);
-    const one = await run(["verify", "in", "--proof", "proofs/a/deed.pdf.proof", "--offline"], options);
+    assert.equal((await run(["verify", "in", "--proof", "proofs", ...offline], options)).code, 0);
+    const one = await run(["verify", "in", "--proof", "proofs/a/deed.pdf.proof", ...offline], options);
     assert.match(one.stderr, /--proof names a single file's proof/);
     assert.equal(one.code, 2);
   });
@@ -339,7 +345,7 @@ describe("verify", { concurrency: 2 }, () => {
       ["monday", "tuesday"],
       ["tuesday", "monday"],
     ]) {
-      const { code, values } = await runJson(["verify", ...days, "--proof", "p", "--offline"], options);
+      const { code, values } = await runJson(["verify", ...days, "--proof", "p", ...offline], options);
       assert.deepEqual([code, values.map(({ verdict }) => verdict)], [0, ["verified", "verified"]]);
     }
     const again = await runJson(["notarize", "tuesday", "monday", "--out", "p", ...notaryArgs], options);
@@ -364,11 +370,11 @@ describe("verify", { concurrency: 2 }, () => {
       /p\/0001\.txt\.proof is a proof of other content than .*second\/0001\.txt.*another folder.*another --out/,
     );
     assert.equal((await run(["notarize", "second", "--out", "p", "--force", ...notaryArgs], options)).code, 0);
-    const { code, stdout } = await run(["verify", "first", "--proof", "p", "--offline"], options);
+    const { code, stdout } = await run(["verify", "first", "--proof", "p", ...offline], options);
     assert.equal(code, 1);
     assert.match(stdout, /^✗ first\/0001\.txt: HAS ANOTHER PROOF\./);
     const next = /attestry (verify .*0001\.txt\.proof\.1)$/m.exec(stdout)?.[1] ?? stdout;
-    assert.equal((await run([...next.split(" "), "--offline"], options)).code, 0);
+    assert.equal((await run([...next.split(" "), ...offline], options)).code, 0);
     rmSync(join(folder, "p/0001.txt.proof.1"));
     const asked = await run(["verify", "first", "--proof", "p", ...notaryArgs], options);
     assert.match(asked.stdout, /HAS ANOTHER PROOF\..*its own entry.*attestry find first\/0001\.txt --save FILE/);
@@ -380,14 +386,14 @@ describe("verify", { concurrency: 2 }, () => {
     const input = Buffer.alloc(3_000_000, "piped");
     const made = await run(["notarize", "-", "--out", ".", ...notaryArgs], { home: folder, input });
     assert.equal(made.code, 0, made.stderr);
-    const good = await runJson(["verify", "-", "--proof", "standard-input.proof", "--offline"], {
+    const good = await runJson(["verify", "-", "--proof", "standard-input.proof", ...offline], {
       home: folder,
       input,
     });
     assert.deepEqual([good.code, good.values[0].verdict, good.values[0].file], [0, "verified", "-"]);
     const looked = await runJson(["verify", "-", ...notaryArgs], { home: folder, input });
     assert.equal(looked.values[0].verdict, "verified");
-    const bad = await runJson(["verify", "-", "--proof", "standard-input.proof", "--offline"], {
+    const bad = await runJson(["verify", "-", "--proof", "standard-input.proof", ...offline], {
       home: folder,
       input: "x",
     });

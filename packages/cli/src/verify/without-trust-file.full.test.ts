@@ -71,7 +71,7 @@ test("only a notary vouches for a paper, and a named one only for its own", asyn
     assert.equal(await check(namesakesPaper), unvouched);
     assert.equal(await check(await issuePaper(t, county, true)), "revoked, ended, exit 1");
     const plain = await run(["verify", truePaper, "--offline", "--data", data], { home });
-    assert.equal(plain.code, 0);
+    assert.equal(plain.code, 3);
     assert.match(plain.stdout, /: verified, NOT KNOWN TO BE IN FORCE\. NOBODY VOUCHES FOR IT\.\n.*trust file/);
     assert.equal(existsSync(pinsPath), false);
     assert.equal(await check(truePaper, county.url), inForce);

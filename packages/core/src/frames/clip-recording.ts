@@ -54,5 +54,7 @@ export function proofOfPart(
   marks: Pick<ProofFileParts, "recording" | "frames">,
 ): Uint8Array {
   const encodedReceipts = receipts.map((receipt) => withTreeEvidence(receipt, {}));
-  return encodeProofFile({ statement, evidence, receipts: encodedReceipts, later, ...marks });
+  // A manifest that lists the recording does not list its parts.
+  const { isListed: _, ...partEvidence } = evidence;
+  return encodeProofFile({ statement, evidence: partEvidence, receipts: encodedReceipts, later, ...marks });
 }

@@ -45,6 +45,17 @@ export function copySubjects(digest: Uint8Array, sources: readonly CopySource[])
   return [`copy:${encodeHex(digest)}`, ...new Set(sourceSubjects)];
 }
 
+/** The subject of the PDF that certifies the entry with this index. */
+export function certificateSubject(index: number): string {
+  return `Certificate of entry ${index}`;
+}
+
+/** The index that `certificateSubject` names. */
+export function certifiedEntryOf({ subject }: Pick<StatementClaims, "subject">): number | undefined {
+  const index = /^Certificate of entry (\d{1,15})$/.exec(subject)?.[1];
+  return index === undefined ? undefined : Number(index);
+}
+
 /** @param order the number under which the court's order is recorded @param digest the hash of the paper itself */
 export function voidSubject(order: string, digest: Uint8Array): string {
   return `void:${order}:${encodeHex(digest)}`;

@@ -38,6 +38,8 @@ export const headerLabels = {
   request: "attestry/request",
   /** For a PDF that got a signature or a printed URL: the SHA-256 of the PDF before that. Older versions ignore it. */
   original: "attestry/original",
+  /** Says that a folder's manifest lists the file: in the statement, or beside one that is older than the manifest. */
+  listed: -65_680,
   /** For an event: names and values for the map of current state, and further subjects; see docs/format/map.md. */
   facts: "attestry/facts",
   also: "attestry/also",

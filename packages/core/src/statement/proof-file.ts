@@ -97,6 +97,12 @@ export function withStatusProof(proof: Uint8Array, status: Uint8Array): Uint8Arr
   return withUnprotected(readStatement(sign1), new Map(sign1.unprotected).set(headerLabels.status, status));
 }
 
+/** The proof file with the mark that a folder's manifest lists its file. Undefined if it has that mark already. */
+export function withListedMark({ statement, evidence }: ProofFile): Uint8Array | undefined {
+  if (statement.isListed || evidence.isListed) return undefined;
+  return withUnprotected(statement, new Map(statement.unprotected).set(headerLabels.listed, true));
+}
+
 /**
  * Reads a proof file; checks no signature. What a later version added to its signed parts is named in `unknownFeature`.
  * @throws MALFORMED_PROOF_FILE, MALFORMED_STATEMENT, MALFORMED_RECEIPT, MALFORMED_KEY, VERIFY_ALGORITHM, POLICY_TOO_LARGE

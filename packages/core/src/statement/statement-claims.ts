@@ -42,6 +42,8 @@ export interface StatementClaims {
   readonly request?: Uint8Array;
   /** For a PDF that `seal` gave a signature or a printed URL: the SHA-256 of the PDF before that. */
   readonly original?: Uint8Array;
+  /** Set if a folder's manifest lists the file. */
+  readonly isListed?: true;
   /** For an event: the facts that it adds to the map of current state (`map/`). */
   readonly facts?: readonly StatedFact[];
   /** For an event: further subjects that the map lists it under. */

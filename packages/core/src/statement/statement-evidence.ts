@@ -33,6 +33,8 @@ export interface Evidence {
   readonly renewals?: readonly Uint8Array[];
   /** A status proof: at a stated time, no later statement had superseded or revoked this one (docs/format/map.md). */
   readonly status?: Uint8Array | undefined;
+  /** A folder's manifest lists the file, which was notarized before that manifest was made. */
+  readonly isListed?: true;
   /** For a statement by the notary itself: the operator statement, which names its keys (docs/format/authority.md). */
   readonly operator?: Uint8Array | undefined;
   /**
@@ -63,6 +65,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.collateral !== undefined) unprotected.set(headerLabels.collateral, evidence.collateral);
   if (evidence.renewals?.length) unprotected.set(headerLabels.renewals, [...evidence.renewals]);
   if (evidence.status !== undefined) unprotected.set(headerLabels.status, evidence.status);
+  if (evidence.isListed) unprotected.set(headerLabels.listed, true);
   if (evidence.operator !== undefined) unprotected.set(headerLabels.operator, evidence.operator);
   if (evidence.laterUnknown !== undefined) unprotected.set(headerLabels.laterUnknown, evidence.laterUnknown);
   return unprotected;
@@ -99,6 +102,7 @@ export function parseEvidence(unprotected: CborMap): Evidence {
   }
   const status = unprotected.get(headerLabels.status);
   if (status !== undefined) evidence.status = asBytes(status, "The status proof", code);
+  if (unprotected.has(headerLabels.listed)) evidence.isListed = true;
   const operator = unprotected.get(headerLabels.operator);
   if (operator !== undefined) evidence.operator = asBytes(operator, "The operator statement", code);
   const laterUnknown = unprotected.get(headerLabels.laterUnknown);

@@ -102,6 +102,7 @@ export async function signStatement(
   if (claims.recipe?.edits !== undefined) header.set(headerLabels.edits, editsToCbor(claims.recipe.edits));
   if (claims.request !== undefined) header.set(headerLabels.request, claims.request);
   if (claims.original !== undefined) header.set(headerLabels.original, claims.original);
+  if (claims.isListed) header.set(headerLabels.listed, true);
   if (claims.facts !== undefined) header.set(headerLabels.facts, encodeFacts(claims.facts));
   if (claims.also !== undefined) header.set(headerLabels.also, [...claims.also]);
   if (claims.mapRoot !== undefined) header.set(headerLabels.mapRoot, encodeMapRootClaim(claims.mapRoot));
@@ -204,6 +205,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
     claims.recipe = { ...claims.recipe, edits: editsFromCbor(edits) };
   if (request instanceof Uint8Array) claims.request = request;
   if (original instanceof Uint8Array && original.length === digest.length) claims.original = original;
+  if (header.has(headerLabels.listed)) claims.isListed = true;
   if (facts !== undefined) claims.facts = facts;
   if (additionalSubjects !== undefined) claims.also = additionalSubjects;
   if (mapRoot !== undefined) claims.mapRoot = mapRoot;

@@ -41,6 +41,7 @@ export function buildReportDetails(
       ...(after === undefined ? {} : { after }),
       ...(proof.statement.recording && { isRecording: true }),
       ...(standingMarksOf(proof.statement).isCopyOfStored && { isCopyOfStored: true }),
+      ...(isListed(proof) && { isListed: true }),
       ...(proof.statement.recipe && { recipe: proof.statement.recipe }),
       ...(proof.statement.redaction && { redaction: proof.statement.redaction }),
     },
@@ -53,6 +54,11 @@ export function buildReportDetails(
     ...(confirmations.length > 0 && { confirmedBy: confirmations }),
     ...(lateConfirmation && { lateConfirmation }),
   };
+}
+
+/** Whether a manifest lists the file. The subjects of a package's own documents say so too (docs/format/package.md). */
+function isListed({ statement, evidence }: ProofFile): boolean {
+  return statement.isListed ?? evidence.isListed ?? /^Package [\da-f]{20}\//.test(statement.subject);
 }
 
 /**

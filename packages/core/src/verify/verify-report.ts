@@ -187,6 +187,8 @@ export interface Report {
     readonly isRecording?: true;
     /** It is the notary's redacted copy, and its original or its content was only stored. */
     readonly isCopyOfStored?: true;
+    /** A folder's manifest lists it, as its proof says. */
+    readonly isListed?: true;
     readonly redaction?: Redaction;
     readonly recipe?: Recipe;
   };

@@ -1,5 +1,6 @@
 /** Seals certificates as they are issued, so that each verifies like any other document of this notary. */
 import { isAttestryError, sealPdf } from "@attestry/core";
+import { certificateSubject } from "@attestry/core/internal/proofs";
 import { createRateLimiter, type RateLimit } from "@attestry/platform/internal/http";
 import type { Notary } from "./notary.ts";
 
@@ -24,7 +25,7 @@ export function createCertificateSealer(
   return async (pdf, entryIndex) => {
     try {
       limiter.consume("everybody", 1);
-      const claims = { contentType: "application/pdf", subject: `Certificate of entry ${entryIndex}` };
+      const claims = { contentType: "application/pdf", subject: certificateSubject(entryIndex) };
       const signed = await notary.signPdf(pdf);
       return sealPdf(signed, await notary.proofFile((await issuer.register(signed, claims)).index));
     } catch (error) {

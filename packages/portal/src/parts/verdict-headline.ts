@@ -72,8 +72,8 @@ export function standingHeadlineOf({ standing: words }: typeof verdicts, standin
   if (cause === "pending" || cause === "review" || cause === "attachment" || cause === "stored") return words[cause];
   if (cause === "later_instruments") return words.laterInstruments;
   if (cause === "unproven" || cause === "signer" || cause === "not_asked" || cause === "row") return undefined;
-  // Only the command and the library take a proof's own keys, or ask a notary of the user's choice.
-  const pageCause = cause === "unvouched" || cause === "other_notary" ? "unanswered" : cause;
+  // Only programs take a proof's own keys, ask a notary of the user's choice, or judge a hash alone.
+  const pageCause = cause === "unvouched" || cause === "other_notary" || cause === "content" ? "unanswered" : cause;
   return { title: words.unknown.title, sentence: words.unknown.sentences[pageCause] };
 }
 

@@ -73,6 +73,7 @@ export async function verifyInput(
   const context = {
     trust: parsedTrustFile,
     pins: { list: () => pins, add: addPin },
+    isOffline: notary === undefined,
     reach: connectionPromise && (() => connectionPromise),
   };
   const { warnings, ...judged } = await judgeContent(exhibit, context);

@@ -20,13 +20,15 @@ export interface Claim {
   readonly result: JudgeResult;
 }
 
-/** A sealed document that the content was made from. */
+/** A sealed document that the content was made from, or the entry that the content certifies. */
 export interface Source {
   readonly result: JudgeResult;
   /** Set if its seal ends the file, so that nothing was added to it. */
   readonly isWholeFile?: boolean;
   /** Set if the content is a copy that only names it. */
   readonly isNamed?: boolean;
+  /** Set, with `isNamed`, if the content is the certificate of its entry. */
+  readonly isCertified?: boolean;
 }
 
 /** A check that does not belong to one proof, and the best verdict that it allows. */

@@ -1,8 +1,9 @@
-/** Turns the claims on some content into its verdict and its standing. */
+/** Turns the claims on some content into its verdict, its standing, and whether one may rely on it. */
 import type { Gathered } from "./claims.ts";
 import { decide } from "./decide.ts";
 import { withNamedSources } from "./gather-named-sources.ts";
 import type { Exhibit, JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
+import { decideIsGenuine, decideIsReliable } from "./reliance.ts";
 import { decideStanding } from "./standing.ts";
 import { isGenuine } from "./verdict-precedence.ts";
 
@@ -36,5 +37,11 @@ export async function conclude(
     sources: (complete.sources ?? []).map((source) => source.result),
     attachments: "refusal" in attachments ? [] : attachments,
   });
-  return { ...result, standing };
+  return {
+    ...result,
+    standing,
+    isReliable: decideIsReliable({ verdict: result.verdict, standing }, context.isOffline === true),
+    // A withdrawn source takes the place of the content's own result, and must not lend the content its signer.
+    isGenuine: decideIsGenuine(result.seals === undefined ? result : decide({ ...complete, sources: [] })),
+  };
 }

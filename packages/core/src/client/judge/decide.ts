@@ -90,12 +90,13 @@ function inheritFromSources(result: JudgeResult, allSources: readonly Source[]):
     undefined,
   );
   const seals = sources
-    .filter((source) => source === worst || !source.isWholeFile || !isGenuine(source.result))
+    .filter((source) => source === worst || !(source.isWholeFile || source.isCertified) || !isGenuine(source.result))
     .map((source) => ({
       verdict: source.result.verdict,
       report: source.result.report,
       decides: source === worst,
       ...(source.isNamed && ({ isNamed: true } as const)),
+      ...(source.isCertified && ({ isCertified: true } as const)),
     }));
   const inheritedResult =
     worst === undefined

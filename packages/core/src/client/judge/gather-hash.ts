@@ -4,10 +4,11 @@ import { isWhole } from "../../recording/recording.ts";
 import { type Gathered, mergeGathered } from "./claims.ts";
 import { gatherFile } from "./gather-file.ts";
 import { incompleteResult, tryParseProof } from "./judge-proof.ts";
-import type { JudgeContext, StatementQuery } from "./judge-types.ts";
+import type { Exhibit, JudgeContext } from "./judge-types.ts";
 
-export async function gatherHash(query: StatementQuery, context: JudgeContext): Promise<Gathered> {
-  const gathered = mergeGathered(await gatherFile(query, context), { unchecked: ["content"] });
+export async function gatherHash(query: Exhibit, context: JudgeContext): Promise<Gathered> {
+  const unchecked = query.hasNoProofInside ? [] : (["content"] as const);
+  const gathered = mergeGathered(await gatherFile(query, context), { unchecked });
   const result = gathered.claims.find(({ kind }) => kind === "named")?.result;
   if (result?.verdict !== "altered" || query.proof === undefined || !(await coversPartOfFile(query.proof, context)))
     return gathered;

@@ -1,7 +1,10 @@
-/** Follows a copy to the sealed documents that it names, whose seals it lost when its pages became pictures. */
+/**
+ * Follows a copy to the sealed documents that it names, whose seals it lost when its pages became pictures. Follows a
+ * certificate to the entry that it certifies.
+ */
 
 import { equalBytes } from "../../bytes.ts";
-import { type CopySource, sourcesOf } from "../../statement/capacity.ts";
+import { type CopySource, certifiedEntryOf, sourcesOf } from "../../statement/capacity.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
 import { judgeSealedSource } from "./gather-sealed-file.ts";
 import { judge, tryParseProof } from "./judge-proof.ts";
@@ -16,9 +19,7 @@ export async function withNamedSources(gathered: Gathered, context: JudgeContext
   const parts: Partial<Gathered>[] = [];
   // The loop also visits the results that it adds.
   for (const copy of results) {
-    if (copy.report?.issuedBy?.capacity !== "copy") continue;
-    const statement = copy.proof && tryParseProof(copy.proof, context)?.statement;
-    for (const source of sourcesOf(statement ?? {})) {
+    for (const source of listSources(copy, context)) {
       if (results.some((result) => isEntryOf(source, copy, result))) continue;
       if (parts.length === maxSources) return mergeGathered(gathered, ...parts, unanswered);
       const part = await followSource(source, copy, context);
@@ -29,10 +30,23 @@ export async function withNamedSources(gathered: Gathered, context: JudgeContext
   return mergeGathered(gathered, ...parts);
 }
 
+/** A copy's source, or the index of the entry that a certificate certifies. */
+type NamedSource = CopySource | number;
+
+function listSources({ report, proof }: JudgeResult, context: JudgeContext): NamedSource[] {
+  const { role, capacity } = report?.issuedBy ?? {};
+  const statement = (role === "notary" || capacity === "copy") && proof && tryParseProof(proof, context)?.statement;
+  if (!statement) return [];
+  if (capacity === "copy") return sourcesOf(statement);
+  const index = certifiedEntryOf(statement);
+  return index === undefined ? [] : [index];
+}
+
 /** Whether the result is that of the source's seal, or of the entry of the whole sealed file that outranked it. */
-function isEntryOf(source: CopySource, copy: JudgeResult, { report }: JudgeResult): boolean {
+function isEntryOf(source: NamedSource, copy: JudgeResult, { report }: JudgeResult): boolean {
   if (source === "elsewhere" || report?.statement === undefined) return false;
   if (report.entry === undefined || report.entry.origin !== copy.report?.entry?.origin) return false;
+  if (typeof source === "number") return report.entry.index === source;
   const { digest } = report.statement;
   if (equalBytes(digest, source.sealedDigest)) return report.later.length > 0;
   return report.entry.index === source.index && equalBytes(digest, source.digest);
@@ -40,18 +54,20 @@ function isEntryOf(source: CopySource, copy: JudgeResult, { report }: JudgeResul
 
 const unanswered: Partial<Gathered> = {
   unchecked: ["source"],
-  limits: [incompleteLimit("source", "It is a copy of a sealed document, which may have been revoked since.")],
+  limits: [incompleteLimit("source", "It is a copy or certificate of a document that may have been revoked since.")],
 };
 
-async function followSource(source: CopySource, copy: JudgeResult, context: JudgeContext): Promise<Partial<Gathered>> {
+async function followSource(source: NamedSource, copy: JudgeResult, context: JudgeContext): Promise<Partial<Gathered>> {
   // With a source that cannot be followed, the copy is like any proof that is checked offline.
   const unfollowed: Partial<Gathered> =
     context.trust?.maxStatusAge === undefined ? { unchecked: ["source"] } : unanswered;
   if (source === "elsewhere" || context.reach === undefined || copy.contact !== "reached") return unfollowed;
-  const query = { record: source.index, digest: source.digest, isOfEntry: true };
-  const result = await judge(query, { ...context, rehash: undefined });
+  const query = typeof source === "number" ? { record: source } : { record: source.index, digest: source.digest };
+  const result = await judge({ ...query, isOfEntry: true }, { ...context, rehash: undefined });
   if (result.contact !== "reached" || result.obstacle !== undefined) return unanswered;
   if (result.verdict === "untrusted") return unfollowed;
+  if (typeof source === "number")
+    return isGenuine(result) ? { sources: [{ result, isNamed: true, isCertified: true }] } : unanswered;
   // The counter copies whatever it is given. A seal that was forged names no such entry.
   if (!isGenuine(result)) return {};
   return { sources: [{ result: await judgeSealedSource(result, source.sealedDigest, context), isNamed: true }] };

@@ -3,7 +3,7 @@ import { createLock } from "../../async/lock.ts";
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { type Contained, type OpenedContainer, openContainer } from "../../document/container.ts";
-import { maxContainerLength } from "../../document/container-name.ts";
+import { isArchiveName, maxContainerLength } from "../../document/container-name.ts";
 import { type ContainerRefusal, containerRefusalError } from "../../document/container-refusal.ts";
 import type { PresentFile } from "../../document/manifest.ts";
 import { isManifestPath } from "../../document/manifest-name.ts";
@@ -12,7 +12,7 @@ import { type AttestryError, isAttestryError } from "../../errors.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { sourceNameOf } from "../../track/track-view-header.ts";
 import { findSignatureFault } from "./container-signature-check.ts";
-import { createExhibitTest, type ExhibitTest, withFolderComparison } from "./judge-folder.ts";
+import { createExhibitTest, type ExhibitTest, findMissingManifest, withFolderComparison } from "./judge-folder.ts";
 import type {
   ContainerFindings,
   ContainerRefusalReport,
@@ -44,12 +44,19 @@ export function judgeDocuments(
     const { documents, skipped, signatures } = container;
     const check = findSignatureFault(signatures);
     return {
-      contents: await judgeEach(documents, judge),
+      contents: withMissingManifest(name, await judgeEach(documents, judge)),
       ...(skipped.length > 0 && { skipped }),
       ...(signatures.length > 0 && { containerSignatures: signatures }),
       ...(check && { check }),
     };
   });
+}
+
+/** A mail's own attachments were picked one by one, so they do not claim to be a whole folder. An archive does. */
+function withMissingManifest(containerName: string, documents: JudgedDocument[]): JudgedDocument[] {
+  const archived = isArchiveName(containerName) ? documents : documents.filter(({ name }) => name.includes("/"));
+  const name = findMissingManifest(archived.map(({ name, found }) => ({ name, report: found?.answer.report })));
+  return name === undefined ? documents : [{ name, proof: undefined, found: undefined }, ...documents];
 }
 
 function toRefusalReport({ data, message }: AttestryError): ContainerRefusalReport {

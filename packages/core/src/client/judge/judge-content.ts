@@ -5,6 +5,8 @@
  * PDFs is not, so that an open page verifies one without a network.
  */
 
+import { equalBytes } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
 import { isContainerName } from "../../document/container-name.ts";
 import { isPdfCutShort } from "../../document/pdf-cut-short.ts";
 import type { Content } from "../../recording/random-access-content.ts";
@@ -24,7 +26,7 @@ import {
   readFirstBytes,
   readTrackViewHeader,
 } from "./read-content.ts";
-import { isGenuine, isOnlyStored } from "./verdict-precedence.ts";
+import { emptyResultDetails, isGenuine, isOnlyStored } from "./verdict-precedence.ts";
 
 /** What a result shows beside its verdict, and never bears on it. */
 type Details = Pick<JudgeResult, "segments" | "copyOf" | "isCutShort" | "attachments"> &
@@ -39,7 +41,7 @@ interface GatheredContent extends Gathered {
  * or the facts in a QR code. Bad content, a bad proof and a bad answer of a notary each give a verdict.
  * @throws only what `content.read` or `context.rehash` throws
  * @example
- * const { verdict, standing } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
+ * const { isReliable } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
  */
 export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgedContent> {
   const { details, ...gathered } = await gatherPastStoredProof(exhibit, context);
@@ -78,6 +80,7 @@ async function gather(exhibit: Exhibit, context: JudgeContext): Promise<Gathered
     return { claims: [{ kind: "named", result: await judgePaperFacts(paper, exhibit.proof, context) }] };
   }
   if (exhibit.copy !== undefined) return (await import("./gather-copy-code.ts")).gatherCopyCode(exhibit.copy, context);
+  if (isEmptyWithoutProof(exhibit)) return { claims: [{ kind: "entry", result: emptyFileResult }] };
   if (content === undefined) {
     const isHashOnly = digest !== undefined && exhibit.start === undefined && !exhibit.isOfEntry;
     return isHashOnly ? (await import("./gather-hash.ts")).gatherHash(exhibit, context) : gatherFile(exhibit, context);
@@ -109,6 +112,19 @@ async function gather(exhibit: Exhibit, context: JudgeContext): Promise<Gathered
     ...mergeGathered(gathered, { limits: limit ? [limit] : [] }),
     details: { ...gathered.details, ...findings },
   };
+}
+
+const emptyFileResult: JudgeResult = {
+  verdict: "not_found",
+  outcome: "not_found",
+  contact: "not_asked",
+  isEmpty: true,
+  ...emptyResultDetails,
+};
+
+/** All empty files have one hash, and so has the start of every recording. A search would find a stranger's entry. */
+function isEmptyWithoutProof({ digest, proof, record }: Exhibit): boolean {
+  return (proof ?? record) === undefined && digest !== undefined && equalBytes(digest, sha256(new Uint8Array()));
 }
 
 /** Gathers the claims on content by its bytes: as a whole, by a recording's segments, or by the seals in a PDF. */

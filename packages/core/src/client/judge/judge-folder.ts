@@ -7,27 +7,42 @@ import {
   manifestVerdict,
   parseRegisteredManifest,
 } from "../../document/manifest.ts";
-import { belowManifest } from "../../document/manifest-name.ts";
+import { belowManifest, isManifestPath, manifestName } from "../../document/manifest-name.ts";
 import type { Report } from "../../verify/verify-report.ts";
 import { incompleteLimit, type Limit } from "./claims.ts";
 import { decide } from "./decide.ts";
 import type { JudgedContent } from "./judge-types.ts";
-import { unknownStanding } from "./standing.ts";
+import { type Answer, unproven } from "./reliance.ts";
 import { emptyResultDetails } from "./verdict-precedence.ts";
 
 type ManifestInput = Omit<ManifestQuestion, "statement">;
 
 /**
- * Compares a verified manifest with the files beside it. A difference limits the manifest's verdict; a manifest with
- * any other verdict keeps it.
+ * Compares a verified manifest with the files beside it. A difference limits the manifest's verdict. A manifest with
+ * any other verdict keeps it, and does not show that the folder is genuine.
  * @param result the result for the manifest as a file
  */
 export function withFolderComparison(result: JudgedContent, manifestInput: ManifestInput): JudgedContent {
-  if (result.verdict !== "verified") return result;
+  if (result.verdict !== "verified") return { ...result, isGenuine: false };
   const folder = compareManifest({ ...manifestInput, statement: result.report?.statement });
   const limited = decide({ claims: [{ kind: "named", result }], limits: limitsOf(folder) });
-  const standing = limited.verdict === "verified" ? result.standing : unknownStanding("unproven");
-  return { ...limited, standing, folder: folder ?? null };
+  return { ...result, ...limited, ...(limited.verdict !== "verified" && unproven), folder: folder ?? null };
+}
+
+/**
+ * The path of a manifest that a folder lacks: a document's proof says that a manifest lists the document, and none
+ * covers it. Whoever removes a file from a listed folder must remove the manifest too, and this shows that.
+ * @param documents all documents of the folder, with forward slashes in their paths
+ */
+export function findMissingManifest(
+  documents: readonly { readonly name: string; readonly report: Pick<Report, "statement"> | undefined }[],
+): string | undefined {
+  const manifests = documents.map(({ name }) => name).filter(isManifestPath);
+  const isCovered = (name: string): boolean =>
+    manifests.some((manifest) => manifest === name || belowManifest(manifest, name) !== undefined);
+
+  const unlisted = documents.find(({ name, report }) => report?.statement?.isListed && !isCovered(name));
+  return unlisted?.name.replace(/[^/]*$/, manifestName);
 }
 
 /** As `withFolderComparison`, for a caller that has kept only the report on the manifest. */
@@ -37,12 +52,14 @@ export function judgeFolder(
     summary,
     statement,
     standing,
-  }: Pick<Report, "verdict" | "summary" | "statement"> & Pick<JudgedContent, "standing">,
+    isReliable,
+    isGenuine,
+  }: Pick<Report, "verdict" | "summary" | "statement"> & Answer,
   manifestInput: ManifestInput,
-): Pick<JudgedContent, "verdict" | "standing" | "folder"> {
+): Pick<JudgedContent, "verdict" | "folder"> & Answer {
   const report = { verdict, summary, ...(statement && { statement }), checks: [], later: [] };
-  const result = { ...emptyResultDetails, verdict, outcome: verdict, contact: "not_asked", report, standing } as const;
-  return withFolderComparison(result, manifestInput);
+  const result = { ...emptyResultDetails, verdict, outcome: verdict, contact: "not_asked", report } as const;
+  return withFolderComparison({ ...result, standing, isReliable, isGenuine }, manifestInput);
 }
 
 /** Whether the file with this path and hexadecimal SHA-256 is an exhibit of a package. See `Exhibit.isInPackage`. */

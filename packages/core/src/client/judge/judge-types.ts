@@ -56,6 +56,8 @@ export interface Exhibit extends Omit<StatementQuery, "segments">, PresentationC
   readonly start?: Uint8Array | undefined;
   /** The file's name. It is used only to recognize a mail or ZIP archive. */
   readonly name?: string | undefined;
+  /** With only a hash: the caller knows that the file holds no proof, credential or archive, so the hash is enough. */
+  readonly hasNoProofInside?: boolean | undefined;
   /** Set for an attachment of a PDF. Its own attachments are listed with those of that PDF. */
   readonly isAttached?: boolean | undefined;
   /**
@@ -82,6 +84,8 @@ export interface JudgeContext {
   readonly pins: Pins;
   /** Connects to the notary. If it is omitted, no notary is asked. */
   readonly reach?: (() => Promise<ConnectResult>) | undefined;
+  /** Whether the user asked to skip today's status. Genuine content is then reliable unless its proof speaks against it. */
+  readonly isOffline?: boolean | undefined;
   /** In place of `reach`, for the notary itself, whose own proofs carry all later statements: its issuers. */
   readonly ownIssuers?: readonly Pick<EnrolledIssuer, "thumbprint" | "revokedAt" | "reason">[] | undefined;
   /** Hashes the content with a renewal's algorithm. By default `judgeContent` reads the content again. */
@@ -133,7 +137,7 @@ export type Obstacle =
  * - `content`: only a hash was given, so no seal in the file, or what a credential says, was checked
  * - `registers`: the server could not say whether a register's step has the file
  * - `closed_records`: no step that the asker may see has the file, but one that is not public may
- * - `source`: the file is a copy of a sealed document, and nobody could be asked whether that is still in force
+ * - `source`: the file is a copy or certificate of a document, and nobody could be asked whether that is still in force
  */
 export type Unchecked = "content" | "registers" | "closed_records" | "source";
 
@@ -190,6 +194,8 @@ export interface JudgeResult extends Partial<ContainerFindings> {
   readonly revisionLength?: number | undefined;
   /** Set for a PDF whose end is missing, as after a download that broke off. It does not bear on the verdict. */
   readonly isCutShort?: true | undefined;
+  /** Set for an empty file without a proof, as a failed download leaves. */
+  readonly isEmpty?: true | undefined;
   /** The sealed documents that a PDF was made from by appending to them, the latest first. */
   readonly seals?: readonly InnerSeal[] | undefined;
   /** Which parts of a recording the file holds, if the proof is of one. */
@@ -242,8 +248,12 @@ export type RecordAnswer = Omit<RecordStanding, "record"> &
     readonly isInstrument?: true;
   };
 
-/** The result of `judgeContent`: the verdict says whether the content is genuine, and the standing whether it holds. */
+/** The result of `judgeContent`. `isReliable` is the answer, and the verdict and the standing give the reasons. */
 export interface JudgedContent extends JudgeResult {
+  /** Whether it was checked, and one may rely on it. */
+  readonly isReliable: boolean;
+  /** Whether it is unchanged, and a trusted party vouches for it. It may have ended since. */
+  readonly isGenuine: boolean;
   readonly standing: Standing;
 }
 
@@ -274,6 +284,8 @@ export interface InnerSeal {
   readonly decides: boolean;
   /** Set if the file is a copy that does not contain the document, but names its entry. */
   readonly isNamed?: true;
+  /** Set if the file is the certificate of that entry. */
+  readonly isCertified?: true;
 }
 
 /** What `judgeDocuments` finds in a mail or ZIP archive. */
@@ -296,7 +308,7 @@ export interface JudgedDocument {
   readonly name: string;
   /** The proof file that came with it, as it was saved. */
   readonly proof: Uint8Array | undefined;
-  /** Undefined when only its proof is there. */
+  /** Undefined when only its proof is there, or for a manifest that is missing. */
   readonly found:
     | { readonly bytes: Uint8Array; readonly digest: Uint8Array; readonly answer: JudgedContent }
     | undefined;

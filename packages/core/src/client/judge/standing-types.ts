@@ -34,7 +34,8 @@ export interface Ending {
  * - `register`: the register could not say what has become of its record
  * - `review`: the office's own system differs from its record, and an officer has yet to decide
  * - `later_instruments`: it is on record, and only a reader of the instruments that refer to it can tell
- * - `source`: nobody could say what has become of a document that it was made from
+ * - `source`: nobody could say what has become of a document that it was made from, or that it certifies
+ * - `content`: only its hash was given, and it may hold the proof of a document that has ended
  * - `pending`: its record is not in force yet
  * - `attachment`: a document inside it has ended, or is disputed
  */
@@ -52,6 +53,7 @@ export type UnknownCause =
   | "review"
   | "later_instruments"
   | "source"
+  | "content"
   | "pending"
   | "attachment";
 

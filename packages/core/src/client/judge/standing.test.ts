@@ -1,6 +1,7 @@
 /** The rows of docs/format/standing.md that need a notary. The vectors have the others. */
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { storedFileIssuer } from "../../statement/reserved-claims.ts";
 import type { PaperStep } from "../api-types.ts";
 import { recordStandingOfSteps } from "./gather-record-standings.ts";
 import type { JudgedContent, JudgeResult } from "./judge-types.ts";
@@ -19,6 +20,10 @@ function endedByRegister(reason: string, recordStanding?: object): JudgeResult {
   return resultOf({ verdict: "revoked", outcome: "revoked", recordStanding }, { later });
 }
 const copy = { issuedBy: { capacity: "copy" } };
+const offline = { contact: "not_asked" };
+const stored = { statement: { issuer: storedFileIssuer } };
+const hashOnly = (contentType?: string, members = {}) =>
+  resultOf({ unchecked: ["content"], ...members }, { statement: { contentType } });
 const holding = (state: string) => ({ attachments: [{ name: "a", answer: { standing: { state } } as JudgedContent }] });
 
 const cases: Record<string, [expected: string, result: JudgeResult, context?: Partial<StandingContext>]> = {
@@ -50,6 +55,22 @@ const cases: Record<string, [expected: string, result: JudgeResult, context?: Pa
   "a last day that is over everywhere": ["expired", resultOf({}, { record: { force: "full", lastDay: "2027-01-08" } })],
   "an archive with a revoked permit": ["attachment", resultOf(), holding("ended")],
   "an archive with an unknown file": ["in_force", resultOf(), holding("unknown")],
+  "the same archive with a revoked permit, offline": [
+    "attachment",
+    resultOf(offline, { checks: [] }),
+    holding("ended"),
+  ],
+  "a stored file": ["stored", resultOf({}, stored)],
+  "a stored file, offline": ["stored", resultOf(offline, { ...stored, checks: [] })],
+  "a stored file whose server is down": ["unanswered", resultOf({ contact: "unreachable" }, { ...stored, checks: [] })],
+  "a stored file that vouches for itself": [
+    "unvouched",
+    resultOf(offline, { ...stored, vouchedBy: { signer: "nobody" } }),
+  ],
+  "the hash of a PDF": ["content", hashOnly("application/pdf")],
+  "the hash of a file of unknown type": ["content", hashOnly()],
+  "the hash of a video": ["in_force", hashOnly("video/mp4")],
+  "the hash of a step's document": ["content", hashOnly("text/plain", { behindSteps: [], recordStanding: {} })],
   "a struck copy, without its register": ["void", endedByRegister("void")],
   "a struck copy, after the order was taken back": ["replaced", endedByRegister("void", {})],
   "an expired certificate, after a renewal": ["expired", endedByRegister("expired", {})],

@@ -1,6 +1,6 @@
 /**
  * Decides whether a paper holds today (docs/format/standing.md). The verdict says whether it is genuine. This asks nobody,
- * and every headline, color and `--in-force` follows from its result alone.
+ * and every headline, color and exit code follows from its result alone.
  */
 import { type Force, toEndReason } from "../../statement/standing-marks.ts";
 import type { LaterStatement, Report } from "../../verify/verify-report.ts";
@@ -26,6 +26,11 @@ const latestZoneSeconds = 12 * 3600;
 
 export const unknownStanding = (cause: UnknownCause): Standing => ({ state: "unknown", cause });
 
+/** Whether the cause says only that nobody has told today's status. Nothing then speaks against the paper. */
+export function isStatusCause(cause: UnknownCause): boolean {
+  return ["not_asked", "stale", "register", "row", "source"].includes(cause);
+}
+
 /** @param result as `decide` gives it */
 export function decideStanding(result: JudgeResult, context: StandingContext): Standing {
   if (!isGenuine(result)) return unknownStanding("unproven");
@@ -35,7 +40,7 @@ export function decideStanding(result: JudgeResult, context: StandingContext): S
   const sourceStandings = sources
     .filter((source) => isGenuine(source) && !isWithdrawn(source))
     .map((source) => standingOfEntry(source, context))
-    .filter((standing) => standing.state !== "unknown" || standing.cause !== "unproven");
+    .filter((standing) => standing.state !== "unknown" || !["unproven", "stored"].includes(standing.cause));
   const hasEndedAttachment = attachments.some(({ answer }) => ["ended", "disputed"].includes(answer.standing.state));
   return worstStanding([
     standingOfEntry(result, context),
@@ -47,12 +52,14 @@ export function decideStanding(result: JudgeResult, context: StandingContext): S
 }
 
 /**
- * Returns the standing that speaks most against relying on a paper; of equally bad ones, the first. For an empty list,
- * the standing is unknown.
+ * Returns the standing that speaks most against relying on a paper; of equally bad ones, the first. A missing status
+ * is the mildest doubt, so it never hides another one. For an empty list, the standing is unknown.
  */
 export function worstStanding(standings: readonly Standing[]): Standing {
-  const order = ["ended", "disputed", "unknown", "in_force"] as const;
-  const [worst] = order.flatMap((state) => standings.filter((standing) => standing.state === state));
+  const order = ["ended", "disputed", "unknown", "no_status", "in_force"];
+  const rankOf = (standing: Standing): number =>
+    order.indexOf(standing.state === "unknown" && isStatusCause(standing.cause) ? "no_status" : standing.state);
+  const [worst] = standings.toSorted((a, b) => rankOf(a) - rankOf(b));
   return worst ?? unknownStanding("unproven");
 }
 
@@ -76,7 +83,7 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
   if (verdict === "issuer_revoked") return unknownStanding("signer");
   if (isWithdrawn(result)) return ended(endingOfWithdrawn(result, report));
   if (outcome !== "verified" && outcome !== "registered") return unknownStanding("unproven");
-  if (isOnlyStored(result) || report.statement?.isCopyOfStored) return unknownStanding("stored");
+  if (isOnlyStored(result) || report.statement?.isCopyOfStored) return standingOfStored(result, report, context);
   const { force = "full", lastDay, endsAt } = report.record ?? {};
   const order = result.recordStanding?.order;
   const hasExpired = lastDay !== undefined && context.now > (endsAt ?? endOfDayEverywhere(lastDay));
@@ -94,6 +101,12 @@ function standingOfEntry(result: JudgeResult, context: StandingContext): Standin
     },
   ]);
   return { ...standing, ...laterInstrumentsOf(result.recordStanding) };
+}
+
+/** Anyone can make up the proof of a stored file too, so each doubt comes first. Offline, a missing status is none. */
+function standingOfStored(result: JudgeResult, report: Report, context: StandingContext): Standing {
+  const doubts = findDoubts(result, report, context);
+  return unknownStanding(doubts.find((cause) => result.contact !== "not_asked" || !isStatusCause(cause)) ?? "stored");
 }
 
 function laterInstrumentsOf(answer: RecordAnswer | undefined): { laterInstruments?: readonly LaterInstrument[] } {
@@ -216,8 +229,19 @@ function findDoubts(result: JudgeResult, report: Report, context: StandingContex
   }
   if (needsRegister(result, report) && (answer === undefined || answer.isClosed)) doubts.push("register");
   if (result.isOfOtherNotary) doubts.push("other_notary");
+  if (result.unchecked?.includes("content") && !isKnownToHoldNoProof(result, report)) doubts.push("content");
   // For a row, asking the notary, or a newer answer, would not help.
   return result.row ? [...doubts.filter((cause) => cause !== "not_asked" && cause !== "stale"), "row"] : doubts;
+}
+
+/**
+ * Whether the log shows, without the content, that the content holds no other document's proof. For example, an
+ * archive's entry of a PDF says nothing about the revoked seal inside that PDF.
+ */
+function isKnownToHoldNoProof(result: JudgeResult, { statement, issuedBy }: Report): boolean {
+  if (result.behindSteps !== undefined) return false;
+  const isAgencyPaper = issuedBy !== undefined && issuedBy.role !== "issuer" && !isOnlyStored(result);
+  return isAgencyPaper || statement?.isRecording || /^(audio|image|text|video)\//.test(statement?.contentType ?? "");
 }
 
 /**

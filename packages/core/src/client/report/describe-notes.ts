@@ -16,10 +16,10 @@ export function describeLesserClaim(claim: LesserClaim): string {
 
 const uncheckedTexts: Readonly<Record<Unchecked, string>> = {
   content:
-    "Only the hash was checked. If the file is a PDF, a credential or an archive, verify the file itself: a seal in it may be revoked, or may prove it.",
+    "Only the hash was checked. If the file is a PDF, a credential or an archive, verify the file itself: a proof inside it may be revoked, or may prove it. Send a PDF to /v1/verify/pdf. If you know that the file holds no proof, set hasNoProofInside.",
   registers: "The registers could not be asked whether they have recorded this file.",
   closed_records: "Records fully or partly closed to the public are not shown: ask the agency.",
-  source: "It is a copy of a sealed document, and whether that was revoked could not be asked.",
+  source: "It is a copy or certificate of another document, and whether that was revoked could not be asked.",
 };
 
 export function describeUnchecked(result: JudgeResult): string[] {

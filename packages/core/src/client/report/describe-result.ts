@@ -7,6 +7,7 @@ import { describeIssuer } from "../../verify/issued-by.ts";
 import type { Check, Report, Verdict } from "../../verify/verify-report.ts";
 import type { ConnectResult, NotaryWarning } from "../check-notary.ts";
 import type { JudgedContent, JudgeResult } from "../judge/judge-types.ts";
+import type { Answer } from "../judge/reliance.ts";
 import type { Standing } from "../judge/standing-types.ts";
 import type { Pin } from "../known-logs.ts";
 import { maxLookedUp } from "../look-up.ts";
@@ -103,12 +104,13 @@ function describeFindings(
     ...sealWarnings(result),
   ];
   const { verdict, report, ended, ownEntry, revisionLength, segments, seals, credential, row, behindSteps } = result;
+  const answer = { standing: result.standing, isReliable: result.isReliable, isGenuine: result.isGenuine };
   if (report === undefined) {
     const treeSize = connection !== undefined && "status" in connection ? connection.status.treeSize : 0;
     return {
       ...reportWithoutProof(result, serverLabel, treeSize, expectedProofPath),
       ...(behindSteps && { behindSteps }),
-      standing: result.standing,
+      ...answer,
       warnings,
     };
   }
@@ -135,7 +137,7 @@ function describeFindings(
   };
   const baseReport = {
     ...report,
-    standing: result.standing,
+    ...answer,
     summary,
     checks,
     proof,
@@ -202,6 +204,7 @@ function describeVerdict(
     return `This table or map follows exactly from the signed positions in the file beside it. Of that file: ${summary}`;
   if (isTrackView && reason?.name !== "content") return `Of the file that this table or map follows from: ${summary}`;
   const decidingSeal = seals?.find(({ decides }) => decides);
+  if (decidingSeal?.isCertified) return `This PDF certifies entry ${report.entry?.index}. Of that entry: ${summary}`;
   if (decidingSeal !== undefined)
     return `This PDF ${decidingSeal.isNamed ? "is a copy of" : "contains"} ${describeSealedRecord(report)}. ${summary}`;
   if (revisionLength !== undefined)
@@ -247,19 +250,23 @@ function appendFailureReason(check: Check, reason: string | undefined): Check {
   return check.status !== "unknown" || reason === undefined ? check : { ...check, detail: `${check.detail} ${reason}` };
 }
 
+type Findings = Omit<FileReport, "warnings" | keyof Answer>;
+
 const inconclusiveNote = "This says nothing about the file.";
+const emptyFileText = "This file is empty, as after a failed download. Download it again, or ask its sender for it.";
 export const missingProofAdvice =
   "Ask the agency for the proof or original. Scans, photos and messenger copies never match: to compare one, scan its QR code or enter its number on the agency's site.";
 
 function reportWithoutProof(
-  { verdict, outcome, reason, obstacle, why, isSearchUnsigned, behindSteps = [] }: JudgeResult,
+  { verdict, outcome, reason, obstacle, why, isEmpty, isSearchUnsigned, behindSteps = [] }: JudgeResult,
   serverLabel: string,
   treeSize: number,
   expectedProofPath: string | undefined,
-): Omit<FileReport, "warnings" | "standing"> {
+): Findings {
   const noProofText = `There is no proof ${expectedProofPath === undefined ? "beside the file" : `at ${expectedProofPath}`}`;
-  const incompleteReport = (detail: string, trust = "nothing"): Omit<FileReport, "warnings" | "standing"> =>
+  const incompleteReport = (detail: string, trust = "nothing"): Findings =>
     noProofReport("incomplete", "unknown", detail, trust);
+  if (isEmpty) return noProofReport(verdict, "fail", emptyFileText, "the file's size");
   if (reason?.status === "fail") return noProofReport(verdict, "fail", reason.detail, reason.trust);
   switch (obstacle) {
     case "not_asked":
@@ -309,12 +316,7 @@ function reportWithoutProof(
   return noProofReport("not_found", "fail", `${noEntryText}. ${meaning}. ${missingProofAdvice}`, serverLabel);
 }
 
-function noProofReport(
-  verdict: Verdict,
-  status: Check["status"],
-  detail: string,
-  trust: string,
-): Omit<FileReport, "warnings" | "standing"> {
+function noProofReport(verdict: Verdict, status: Check["status"], detail: string, trust: string): Findings {
   const summary = detail.charAt(0).toUpperCase() + detail.slice(1);
   return { verdict, summary, checks: [{ name: "proof", status, detail: summary, trust }], later: [] };
 }

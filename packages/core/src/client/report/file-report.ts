@@ -10,7 +10,7 @@ import type { OutdatedTrust } from "../../trust/compare-trust.ts";
 import type { Check, Report } from "../../verify/verify-report.ts";
 import type { PaperStep } from "../api-types.ts";
 import type { CopiedRecord, InnerSeal, LesserClaim, Unchecked } from "../judge/judge-types.ts";
-import type { Standing } from "../judge/standing-types.ts";
+import type { Answer } from "../judge/reliance.ts";
 import type { Withdrawal } from "../notary-entry-status.ts";
 import type { ContainerReport } from "./container-report.ts";
 
@@ -23,9 +23,7 @@ export interface AskedNotary {
   readonly source: "named" | "trust_file" | "default";
 }
 
-export interface FileReport extends Omit<Report, "checks"> {
-  /** Whether it holds today. */
-  readonly standing: Standing;
+export interface FileReport extends Omit<Report, "checks">, Answer {
   readonly checks: readonly FileCheck[];
   /** SHA-256 of the file, as it was read. */
   readonly hash?: Uint8Array | undefined;

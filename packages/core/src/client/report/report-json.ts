@@ -11,7 +11,7 @@ type CheckJson = JsonWith<Pick<Check, "status" | "detail"> & { readonly name: st
 type StatementJson = JsonWith<{ readonly issuer: string; readonly subject: string }>;
 
 /** The members that the HTTP API describes. */
-interface ReportJson extends Pick<FileReport, "verdict" | "standing" | "summary" | "warnings"> {
+interface ReportJson extends Pick<FileReport, "isReliable" | "verdict" | "standing" | "summary" | "warnings"> {
   readonly hash: string | undefined;
   readonly issuedBy: FileReport["issuedBy"];
   readonly registeredBy: FileReport["registeredBy"];
@@ -29,8 +29,10 @@ export function reportToJson(file: string | undefined, report: FileReport): Json
   return {
     file,
     hash: report.hash && encodeHex(report.hash),
+    isReliable: report.isReliable,
     verdict,
     standing: report.standing,
+    isGenuine: report.isGenuine,
     summary,
     issuedBy: report.issuedBy,
     unanswered: report.unanswered,
@@ -57,11 +59,12 @@ export function reportToJson(file: string | undefined, report: FileReport): Json
     lesserClaims: report.lesserClaims?.map((claim) =>
       claim.kind === "entry" ? { kind: claim.kind, ...sourceToJson(claim.report), verdict: claim.verdict } : claim,
     ),
-    seals: report.seals?.map(({ verdict, decides, isNamed, report: seal }) => ({
+    seals: report.seals?.map(({ verdict, decides, isNamed, isCertified, report: seal }) => ({
       ...(seal && sourceToJson(seal)),
       verdict,
       decides,
       isNamed,
+      isCertified,
     })),
     copyOf: report.copyOf?.map(({ entries, ...record }) => ({
       ...record,

@@ -1,5 +1,6 @@
 /** Shows a verdict for each document in a folder, or in a mail or ZIP archive that has no proof of its own. */
 
+import { isManifestPath } from "@attestry/core";
 import { isClipReport } from "@attestry/core/internal/clip-report";
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
@@ -39,6 +40,7 @@ export function containerTitle(
   const fault = own && describeContainer(own, language).title;
   if (fault !== undefined) return fault;
   if (documents.some(({ result }) => result?.folder && result.verdict === "altered")) return labels.folder.altered;
+  if (documents.some(isMissingManifest)) return labels.folder.missing;
   const reports = findClipReports(documents);
   const counted = documents.filter((document) => !reports.includes(document));
   const unansweredCount = counted.filter(isUnanswered).length;
@@ -61,15 +63,17 @@ function findClipReports(documents: readonly DocumentResult[]): DocumentResult[]
   return listed.filter((candidate) => isClipReport(candidate, listed)).map(({ document }) => document);
 }
 
+function isMissingManifest({ name, result }: DocumentResult): boolean {
+  return result === undefined && isManifestPath(name);
+}
+
 function outcomeOf({ result }: DocumentResult): string | undefined {
   return result?.outcome;
 }
 
-/** Whether a document is verified, and nothing is known or feared against it. A page without a network asks nobody. */
+/** A file that was only stored is reliable as a stored file, but is no verified document. */
 function isGood({ result }: DocumentResult): boolean {
-  if (result?.outcome !== "verified") return false;
-  const { standing } = result;
-  return standing.state === "in_force" || (standing.state === "unknown" && standing.cause === "not_asked");
+  return result?.isReliable === true && !isOnlyStored(result.standing);
 }
 
 /** Nothing is wrong with a file that was only stored, but nobody vouches for it. */
@@ -80,7 +84,7 @@ function iconOf(document: DocumentResult): IconName {
 
 /** Whether a document is verified, but nobody could say whether it holds today. */
 function isUnanswered({ result }: DocumentResult): boolean {
-  if (result?.outcome !== "verified" || result.standing.state !== "unknown") return false;
+  if (result?.outcome !== "verified" || result.isReliable || result.standing.state !== "unknown") return false;
   return ["unanswered", "stale", "register", "later_instruments", "source"].includes(result.standing.cause);
 }
 
@@ -120,8 +124,9 @@ export function ContainerResults({
       </>
     );
   const { documents: labels, differences, clipReport } = { en, es }[language];
-  const titleOf = ({ result }: DocumentResult): string => {
-    if (result === undefined) return labels.missing;
+  const titleOf = (document: DocumentResult): string => {
+    const { result } = document;
+    if (result === undefined) return isMissingManifest(document) ? labels.missingList : labels.missing;
     const { folder, verdict } = result;
     if (folder === undefined || isOnlyStored(result.standing)) return headlineOf(words, result, language).title;
     return labels.folder[verdict === "verified" || verdict === "altered" ? verdict : "incomplete"];

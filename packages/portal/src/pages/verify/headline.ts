@@ -22,7 +22,8 @@ export function headlineOf(words: VerifyWords, result: Result, language: Languag
   if (decidingSeal === undefined)
     return withStanding(words.verdicts, result, contentHeadlineOf(words, result, language));
   const { title, sentence } = withStanding(words.verdicts, result, outcomeHeadlineOf(words.verdicts, result));
-  return { title, sentence: `${decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides} ${sentence}` };
+  const about = decidingSeal.isNamed ? words.seals.decidesCopy : words.seals.decides;
+  return { title, sentence: `${decidingSeal.isCertified ? words.seals.decidesCertificate : about} ${sentence}` };
 }
 
 function contentHeadlineOf(words: VerifyWords, result: Result, language: Language): Headline {
@@ -33,7 +34,7 @@ function contentHeadlineOf(words: VerifyWords, result: Result, language: Languag
       title: words.verdicts.outcomes.incomplete.title,
       sentence: words.container.refusals[result.contents.refusal],
     };
-  if (result.isCutShort) return words.cutShort;
+  if (result.isCutShort ?? result.isEmpty) return words.cutShort;
   if (result.revisionLength !== undefined) return words.added;
   if (outcome === "not_found" && isOriginalEnded(result)) return { ...defaultHeadline, sentence: words.copyOfEnded };
   if (outcome === "not_found" && result.isSearchUnsigned)

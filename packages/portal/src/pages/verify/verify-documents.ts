@@ -3,7 +3,13 @@
 import { belowManifest, isManifestPath } from "@attestry/core";
 import type { JudgedContent as Judged } from "@attestry/core/client/judge";
 import { pairWithProofs } from "@attestry/core/container";
-import { createExhibitTest, type ExhibitTest, sourceNameOf, withFolderComparison } from "@attestry/core/internal/judge";
+import {
+  createExhibitTest,
+  type ExhibitTest,
+  findMissingManifest,
+  sourceNameOf,
+  withFolderComparison,
+} from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
@@ -18,7 +24,7 @@ export interface DocumentResult {
   readonly name: string;
   /** The document, and its proof file if it has one. */
   readonly files: readonly File[];
-  /** Undefined when only its proof is there. */
+  /** Undefined when only its proof is there, or for a manifest that is missing. */
   readonly result: (Omit<Judged, "warnings"> & Pick<VerifyResult, "recording">) | undefined;
 }
 
@@ -124,7 +130,9 @@ async function verifyDocuments(inputs: readonly DocumentInput[], options: Progre
       ? compareFolder(result, [...presentFiles, ...(inputs[index]?.unlistedFiles ?? [])])
       : result,
   );
-  return Promise.all(comparedResults);
+  const missingManifest = findMissingManifest(results.map(({ name, result }) => ({ name, report: result?.report })));
+  const missing = missingManifest === undefined ? [] : [{ name: missingManifest, files: [], result: undefined }];
+  return [...missing, ...(await Promise.all(comparedResults))];
 }
 
 /** The file that the document follows from, should it be a track's table or map. */

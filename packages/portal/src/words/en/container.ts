@@ -21,10 +21,12 @@ export const words = {
     folder: {
       verified: "Complete: the folder has exactly the files of its signed list",
       altered: "The folder differs from its signed list",
+      missing: "The folder’s signed list is missing",
       incomplete: "Not a signed list: the folder was not compared with it",
     },
     signer: "See who signed it",
     missing: "Missing: only its proof is there",
+    missingList: "Missing: documents may have been removed with this list. Ask the sender for the whole folder",
     open: "See the whole result",
   },
   signatures: {

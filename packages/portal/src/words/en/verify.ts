@@ -127,13 +127,14 @@ export const words = {
   seals: {
     decides: "About the certified document inside this PDF:",
     decidesCopy: "About the certified original of this PDF:",
+    decidesCertificate: "About the document that this certificate describes:",
     damaged: "This PDF contains an earlier proof that is damaged or forged. Do not rely on what that proof claims.",
     madeFrom: "This PDF was made from an earlier certified document, whose signer does not vouch for what was added.",
   },
   cutShort: {
     title: "Ask for the original file",
     sentence:
-      "This file is incomplete, perhaps because a download was interrupted. Do not rely on it. Try downloading it again.",
+      "This file is empty or incomplete, perhaps because a download was interrupted. Do not rely on it. Try downloading it again.",
   },
   added: {
     title: "Altered",

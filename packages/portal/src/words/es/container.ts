@@ -22,10 +22,13 @@ export const words: typeof en = {
     folder: {
       verified: "Completa: la carpeta tiene exactamente los archivos de su lista firmada",
       altered: "La carpeta no coincide con su lista firmada",
+      missing: "Falta la lista firmada de la carpeta",
       incomplete: "No es una lista firmada: la carpeta no se comparó con ella",
     },
     signer: "Ver quién la firmó",
     missing: "Falta: solo está su prueba",
+    missingList:
+      "Falta: puede que se hayan quitado documentos junto con esta lista. Pida al remitente la carpeta completa",
     open: "Ver el resultado completo",
   },
   signatures: {

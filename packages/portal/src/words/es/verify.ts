@@ -125,6 +125,7 @@ export const words: typeof en = {
   seals: {
     decides: "Sobre el documento certificado que contiene:",
     decidesCopy: "Sobre el original certificado de este PDF:",
+    decidesCertificate: "Sobre el documento que describe este certificado:",
     damaged: "Este PDF contiene una prueba anterior dañada o falsificada. No confíe en lo que afirma esa prueba.",
     madeFrom:
       "Este PDF se hizo a partir de un documento certificado anterior, cuyo firmante no responde de lo agregado.",
@@ -132,7 +133,7 @@ export const words: typeof en = {
   cutShort: {
     title: "Pida el archivo original",
     sentence:
-      "Este archivo está incompleto, como tras una descarga interrumpida. No confíe en él. Intente descargarlo de nuevo.",
+      "Este archivo está vacío o incompleto, como tras una descarga interrumpida. No confíe en él. Intente descargarlo de nuevo.",
   },
   added: {
     title: "Alterado",

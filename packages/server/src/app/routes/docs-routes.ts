@@ -33,7 +33,7 @@ function renderHomePage(origin: string, size: number): string {
 <p>This is the log <code>${escapeHtml(origin)}</code>. It has ${size.toLocaleString("en")} signed hashes of files, and proves to anyone
 who made each file, that it has not changed, and when it existed. The log does not contain the files.</p>
 <p>To notarize a file: <code>attestry notarize FILE --server URL</code><br>
-To verify one: <code>attestry verify FILE --in-force</code></p>
+To verify one: <code>attestry verify FILE</code></p>
 <ul><li><a href="/docs">The HTTP interface</a> (<a href="/openapi.json">OpenAPI</a>)</li>
 <li><a href="/v1/status">Status and keys</a></li>
 <li><a href="/log/checkpoint">The newest checkpoint</a></li></ul>`;

@@ -39,8 +39,15 @@ const flags = {
   force: Type.Optional(Type.Boolean({ description: "Register the content even if you have revoked or replaced it" })),
   all: Type.Optional(Type.Boolean({ description: "Also end this content under your other record numbers" })),
   only: Type.Optional(Type.Boolean({ description: "End only this entry" })),
+  hasNoProofInside: Type.Optional(
+    Type.Boolean({
+      description:
+        "You know that the file holds no other proof, for example because your program created it. " +
+        "Otherwise a hash shows that a file is in force only if the file was registered as audio, video, an image or text.",
+    }),
+  ),
 };
-const { force, all, only } = flags;
+const { force, all, only, hasNoProofInside } = flags;
 const proof = base64Schema("The proof file");
 const pdf = base64Schema("The PDF");
 
@@ -90,7 +97,7 @@ export const idempotencyHeader = Type.Object({
 });
 
 export const verifyBody = Type.Object(
-  { sha256, proof: Type.Optional(proof) },
+  { sha256, proof: Type.Optional(proof), hasNoProofInside },
   { title: "VerifyRequest", ...noExtraProperties },
 );
 export const verifyPdfBody = Type.Object(
@@ -120,6 +127,7 @@ const signerSchema = (title: string) =>
 /** The members of the report that most programs read. docs/reference/verdicts.md has the others. */
 export const verdictSchema = Type.Object(
   {
+    isReliable: Type.Boolean({ description: "The answer: the file was checked, and you may rely on it" }),
     verdict: {
       ...oneOf([
         "verified",
@@ -132,7 +140,7 @@ export const verdictSchema = Type.Object(
         "invalid",
         "incomplete",
       ]),
-      description: "Whether the file is genuine. Only `verified` is a pass",
+      description: "What the proof shows. A `verified` file may still have ended",
       examples: ["verified"],
     },
     standing: Type.Object(
@@ -159,7 +167,7 @@ export const verdictSchema = Type.Object(
       },
       {
         title: "Standing",
-        description: "Whether it holds today. Rely on the file only if it is `verified` and `in_force`",
+        description: "Whether the file is in force today, or why that is not known",
         ...allowsExtraMembers,
       },
     ),

@@ -53,7 +53,10 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
   app.post("/v1/verify", {
     config: { limit: verifyLimits.verify, whileClosed: "served" },
     schema: { ...commonSchema, operationId: "verify", summary: "The verdict on a file, by its hash", body: verifyBody },
-    handler: (request) => verifyExhibit(request, { digest: new Uint8Array(Buffer.from(request.body.sha256, "hex")) }),
+    handler(request) {
+      const { sha256: hash, hasNoProofInside } = request.body;
+      return verifyExhibit(request, { digest: new Uint8Array(Buffer.from(hash, "hex")), hasNoProofInside });
+    },
   });
 
   app.post("/v1/verify/pdf", {
