@@ -1,7 +1,7 @@
 import { applyForStep, approveStep, loadKey, notarize, verifyFile } from "attestry";
 
 await notarize("resale.txt", { key: await loadKey(), store: true }); // writes resale.txt.proof
-console.log((await verifyFile("resale.txt")).verdict); // verified
+console.log((await verifyFile("resale.txt")).isReliable); // true
 
 const [seller, buyer] = [await loadKey("diaz.pem"), await loadKey("moreau.pem")];
 const change = { from: seller, to: buyer, name: "A. Moreau", instrument: ["resale.txt"] };

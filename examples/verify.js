@@ -9,10 +9,9 @@ if (paths.length === 0) {
 
 for (const path of paths) {
   try {
-    const { verdict, standing, summary, warnings } = await verifyFile(path);
-    console.log(`${path}: ${verdict}, ${standing.state}\n  ${[summary, ...warnings].join("\n  ")}`);
-    // The verdict says whether the file is genuine, and the standing whether it holds today.
-    if (standing.state !== "in_force") process.exitCode = 1;
+    const { isReliable, summary, warnings } = await verifyFile(path);
+    console.log(`${path}: ${isReliable ? "reliable" : "NOT RELIABLE"}\n  ${[summary, ...warnings].join("\n  ")}`);
+    if (!isReliable) process.exitCode = 1;
   } catch (error) {
     if (!isAttestryError(error)) throw error;
     console.error(`${path}: ${error.code}: ${error.message}`);

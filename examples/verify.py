@@ -6,8 +6,9 @@
 
 It covers plain proofs, witnesses, later statements, status, authority, copies, sealed PDFs, rows, ZIP archives, EVM
 anchors, and what is too new in these. Of anything else it says "cannot tell": search for CannotTell.
-Exit codes: 0 verified, 3 incomplete, 1 any other verdict, 2 misuse. An archive gets that of its worst document.
-With --in-force, a verified file gets 1 if it has ended, and 3 if no recent status proof shows that it holds.
+It skips today's status, as `attestry verify --offline` does. Exit codes: 0 genuine, and nothing in the proof shows that
+it has ended; 1 not genuine, or ended; 3 could not be checked; 2 misuse. An archive gets that of its worst document.
+With --in-force, a file also needs a recent status proof to get 0.
 
 Parts 1 to 3 are public standards and the reading of bytes. Parts 4 to 7 decide the verdict, in the order of
 docs/format/verification.md, part 8 opens archives, and part 9 checks an exported folder.
@@ -369,7 +370,7 @@ def base64url(data: bytes) -> str:
 
 
 def read_base64(text: object, url: bool = False) -> bytes:
-    data = base64.urlsafe_b64decode(typed(text, str) + "==")  # reads both alphabets
+    data = (base64.urlsafe_b64decode if url else base64.b64decode)(typed(text, str) + "==")
     require(text == (base64url(data) if url else base64.b64encode(data).decode()), "this is not base64")
     return data
 
@@ -628,6 +629,7 @@ class Proof(Statement):
         self.receipts = read_receipts(self)
         self.is_too_new |= 394 in attached and not self.receipts
         self.later = list_of(attached["attestry/later"], bytes, 1, 16) if "attestry/later" in attached else []
+        self.is_listed = -65680 in attached or -65680 in self.protected or bool(re.match(r"Package [0-9a-f]{20}/", self.sub))
         self.status = typed(attached[-65630], bytes) if -65630 in attached else None
         self.operator = typed(attached[-65640], bytes) if -65640 in attached else None
 
@@ -1394,18 +1396,31 @@ def standing_of(report: Report, trust: Trust, now: int) -> dict[str, str]:
         return unknown("stale")
     if report.capacity in ("copy", "unknown"):
         return unknown("register")
-    return unknown("source") if any(source["state"] != "in_force" for source in sources) else {"state": "in_force"}
+    is_source_open = any(c.name == "source" for c in report.checks) or any(s["state"] != "in_force" for s in sources)
+    return unknown("source") if is_source_open else {"state": "in_force"}
+
+
+def exit_code_of(report: Report) -> int:
+    """See "The answer" in standing.md. This program asks no notary, so it follows the rule for an offline check."""
+    if report.documents:
+        codes = [exit_code_of(document) for document in report.documents.values()]
+        return 1 if 1 in codes else max(codes)
+    if report.verdict not in ("verified", "incomplete") or report.standing["state"] == "ended":
+        return 1
+    return 3 if report.verdict == "incomplete" or report.standing.get("cause") == "pending" else 0
 
 
 def with_sources(report: Report, trust: Trust) -> Report:
     """See "A copy". Only a notary knows what became of a source that is not a seal in the file."""
     genuine = [r for r in [report, *report.seals] if r.verdict not in VERDICTS[:3]]
+    result = UNKNOWN if trust.max_status_age is None else "incomplete"
+    if any(r.proof and r.capacity and re.fullmatch("Certificate of entry [0-9]{1,15}", r.proof.sub) for r in genuine):
+        report.checks.append(Check("source", result, "it is the certificate of an entry, which may be revoked"))
     for copy in (r.proof for r in genuine if r.proof and r.capacity == "copy"):
         origins = [receipt.origin for receipt in copy.receipts]
         seals = [(r, seal.proof) for seal in genuine if seal.proof for r in seal.proof.receipts if r.origin in origins]
         inside = tuple(f"source:{receipt.index}:{proof.digest.hex()}:" for receipt, proof in seals)
         if any(subject.startswith("source:") and not subject.startswith(inside) for subject in copy.also):
-            result = UNKNOWN if trust.max_status_age is None else "incomplete"
             report.checks.append(Check("source", result, "it is a copy of a sealed document, which may be revoked"))
     return report
 
@@ -1877,9 +1892,13 @@ def open_archive(name: str, archive: bytes, trust: Trust, now: int, budget: dict
 
 def judge_archive(name: str, archive: bytes, trust: Trust, now: int) -> Report:
     try:
-        return open_archive(name, archive, trust, now, {"files": 1000, "bytes": 2**28}, 1)
+        report = open_archive(name, archive, trust, now, {"files": 1000, "bytes": 2**28}, 1)
     except ValueError as error:
         return Report([NO_PROOF, Check("archive", "incomplete", f"it is refused, and was not looked into: {error}")])
+    if any(document.proof and document.proof.is_listed for document in report.documents.values()):
+        missing = Check("manifest", "not_found", "the proofs say that a manifest lists these files, and it is missing")
+        report.documents["attestry-manifest.txt"] = Report([missing])
+    return report
 
 
 # ---- 9. An exported folder (export.md) ----
@@ -2020,8 +2039,8 @@ def judge_export(folder: Path, trust: Trust, now: int) -> Report:
 
 
 def to_json(name: str, report: Report) -> dict[str, Any]:
-    result = {"file": name, "verdict": report.verdict, "standing": report.standing, "signer": report.signer}
-    result["cannotTell"] = report.cannot_tell
+    result = {"file": name, "isReliable": exit_code_of(report) == 0, "verdict": report.verdict}
+    result |= {"standing": report.standing, "signer": report.signer, "cannotTell": report.cannot_tell}
     documents = [to_json(path, document) for path, document in report.documents.items()]
     return {**result, "checks": [c._asdict() for c in report.checks], "documents": documents, "skipped": report.skipped}
 
@@ -2042,10 +2061,10 @@ def show(name: str, report: Report, as_json: bool) -> None:
     lines = [f"{name}: {report.verdict}. {words}."]
     if report.standing["state"] == "ended":
         lines.append(f"It is NOT IN FORCE: it is {report.standing['reason']}.")
-    elif report.standing.get("cause") == "not_asked":
-        lines.append("Without a status proof, nothing shows that it was not revoked or superseded since.")
+    elif report.standing.get("cause") == "pending":
+        lines.append("It is NOT IN FORCE YET.")
     elif report.verdict == "verified" and report.standing["state"] == "unknown":
-        lines.append(f"Nothing shows that it is in force today ({report.standing['cause']}).")
+        lines.append("TODAY'S STATUS WAS SKIPPED: this program asks no server, so it may have been revoked or replaced.")
     lines += [f"  {c.result:<11}{c.name:<11}{c.detail}" for c in report.checks]
     for line in lines + [f"  {'skipped':<11}{path} ({code})" for path, code in report.skipped.items()]:
         encoding = sys.stdout.encoding or "ascii"  # a file's text must neither steer the terminal nor stop the output
@@ -2085,11 +2104,8 @@ def main(arguments: list[str]) -> int:
     except (MemoryError, RecursionError):
         report = cannot_tell("files that are so large or so deeply nested")
     show(options.file, report, options.json)
-    verdict = min((r.verdict for r in report.documents.values()), key=VERDICTS.index, default=report.verdict)
-    states = {r.standing["state"] for r in report.documents.values() or [report]}
-    if options.in_force and verdict in ("verified", "incomplete") and states != {"in_force"}:
-        return 1 if "ended" in states else 3
-    return {"verified": 0, "incomplete": 3}.get(verdict, 1)
+    is_in_force = all(r.standing["state"] == "in_force" for r in report.documents.values() or [report])
+    return exit_code_of(report) or (3 if options.in_force and not is_in_force else 0)
 
 
 if __name__ == "__main__":

@@ -76,7 +76,7 @@ interface Answer {
   readonly code: number | null;
   readonly error: string;
   readonly verdict: string;
-  readonly standing: { readonly state: string; readonly lastDay?: string };
+  readonly standing: { readonly state: string; readonly cause?: string; readonly lastDay?: string };
   readonly signer: string | null;
   readonly cannotTell: string | null;
   readonly checks: readonly { readonly name: string; readonly result: string }[];
@@ -102,11 +102,15 @@ function readVectors(): Vector[] {
 
 /** Judges them all in one Python process, which ignores installed packages and leaves no cache behind. */
 function judge(vectors: readonly Vector[]): Answer[] {
-  const { status, stdout, stderr } = spawnSync("python3", ["-I", "-S", "-B", "-c", DRIVER, join(root, "examples")], {
-    input: JSON.stringify(vectors),
-    encoding: "utf8",
-    maxBuffer: 2 ** 26,
-  });
+  const { status, stdout, stderr } = spawnSync(
+    "python3",
+    ["-I", "-S", "-B", "-W", "error", "-c", DRIVER, join(root, "examples")],
+    {
+      input: JSON.stringify(vectors),
+      encoding: "utf8",
+      maxBuffer: 2 ** 26,
+    },
+  );
   assert.equal(status, 0, stderr);
   const answers = JSON.parse(stdout) as Answer[];
   assert.equal(answers.length, vectors.length);
@@ -114,7 +118,9 @@ function judge(vectors: readonly Vector[]): Answer[] {
 }
 
 /** An archive gets that of its worst document. */
-function exitCodeOf(verdict: string, documents: readonly string[]): number {
+function exitCodeOf(verdict: string, documents: readonly string[], standing: Partial<Answer["standing"]> = {}): number {
+  if (standing.state === "ended") return 1;
+  if (standing.cause === "pending") return 3;
   const open = (documents.length > 0 ? documents : [verdict]).filter((other) => other !== "verified");
   if (open.length === 0) return 0;
   return open.every((other) => other === "incomplete") ? 3 : 1;
@@ -133,7 +139,7 @@ test("the second verifier gives the verdict of every vector that it covers, and 
     const isCovered = KINDS.includes(kind) && FEATURES.includes(feature);
     const verdict = answer.cannotTell === null || isCovered ? expect.verdict : "incomplete";
     const documents = (isCovered && expect.documents) || {};
-    const code = content === undefined ? null : exitCodeOf(verdict, Object.values(documents));
+    const code = content === undefined ? null : exitCodeOf(verdict, Object.values(documents), expect.standing);
     const found = Object.fromEntries(answer.documents.map((document) => [document.file, document.verdict]));
     if (!isDeepStrictEqual(found, documents)) wrong.push(`${name}: its documents are ${JSON.stringify(found)}`);
     // An optional check changes no verdict when it is unknown, so the verdict alone would not show that it works.

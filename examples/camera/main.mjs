@@ -138,8 +138,8 @@ function verify(file, exitCode) {
 }
 
 async function verifyWhole() {
-  const { verdict, summary, checks, vouchedBy } = await verify("stranger/video.mp4", 0);
-  assert.equal(verdict, "verified", summary);
+  const { isReliable, verdict, summary, checks, vouchedBy } = await verify("stranger/video.mp4", 0);
+  assert.ok(isReliable, summary);
   console.log(`   ${verdict}: ${summary}`);
 
   const anchor = checks.find(({ name, status }) => name === "anchors" && status === "pass");

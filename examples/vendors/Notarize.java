@@ -1,4 +1,4 @@
-// java Notarize.java FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+// java Notarize.java FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
 // It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. Java 17 has no JSON library: in your program, use the one that you have.
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -25,10 +25,12 @@ public class Notarize {
     Files.write(Path.of(file + ".proof"), Base64.getDecoder().decode(proof));
     System.out.println("entry " + member(notarized, "entry"));
 
-    String report = post(request("/v1/verify"), "{\"sha256\":\"%s\",\"proof\":\"%s\"}".formatted(sha256, proof));
-    String verdict = member(report, "verdict");
-    System.out.println(verdict);
-    System.exit(verdict.equals("verified") ? 0 : 1);
+    // The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
+    String answer = post(request("/v1/verify"),
+        "{\"sha256\":\"%s\",\"proof\":\"%s\",\"hasNoProofInside\":true}".formatted(sha256, proof));
+    boolean isReliable = Boolean.parseBoolean(member(answer, "isReliable"));
+    System.out.println("reliable: " + isReliable);
+    System.exit(isReliable ? 0 : 1);
   }
 
   static HttpRequest.Builder request(String path) {
@@ -44,7 +46,7 @@ public class Notarize {
     return response.body();
   }
 
-  /** The first member of that name, if it is a number or a text without escapes. */
+  /** The first member of that name, if it is a number, a boolean or a text without escapes. */
   static String member(String json, String name) {
     return Pattern.compile("\"" + name + "\":\"?([^\",}]*)").matcher(json).results().findFirst().orElseThrow().group(1);
   }

@@ -1,4 +1,4 @@
-// dotnet run notarize.cs FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+// dotnet run notarize.cs FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
 // It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. To run one file like this, use .NET 10; in a project, drop the next line.
 #:property PublishAot=false
 using System.Net.Http.Json;
@@ -16,9 +16,11 @@ try
     File.WriteAllBytes($"{file}.proof", proof);
     Console.WriteLine($"entry {notarized.GetProperty("entry").GetInt64()}");
 
-    var verdict = (await Post("/v1/verify", new { sha256, proof })).GetProperty("verdict").GetString();
-    Console.WriteLine(verdict);
-    return verdict == "verified" ? 0 : 1;
+    // The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
+    var answer = await Post("/v1/verify", new { sha256, proof, hasNoProofInside = true });
+    var isReliable = answer.GetProperty("isReliable").GetBoolean();
+    Console.WriteLine($"reliable: {isReliable}");
+    return isReliable ? 0 : 1;
 }
 catch (HttpRequestException refusal) // after a 429 or a 503, send the same request again later
 {

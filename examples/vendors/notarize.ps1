@@ -1,4 +1,4 @@
-# ./notarize.ps1 FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+# ./notarize.ps1 FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
 # It reads ATTESTRY_SERVER and ATTESTRY_TOKEN.
 param([Parameter(Mandatory)] [string] $File, [Parameter(Mandatory)] [string] $Record)
 $ErrorActionPreference = 'Stop'
@@ -20,6 +20,7 @@ $notarized = Send-Json '/v1/notarize' @{ sha256 = $sha256; subject = $Record } $
 [IO.File]::WriteAllBytes("$File.proof", [Convert]::FromBase64String($notarized.proof))
 "entry $($notarized.entry)"
 
-$verdict = (Send-Json '/v1/verify' @{ sha256 = $sha256; proof = $notarized.proof } @{}).verdict
-$verdict
-exit [int]($verdict -ne 'verified')
+# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
+$answer = Send-Json '/v1/verify' @{ sha256 = $sha256; proof = $notarized.proof; hasNoProofInside = $true } @{}
+"reliable: $($answer.isReliable)"
+exit [int](-not $answer.isReliable)

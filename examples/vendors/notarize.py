@@ -1,4 +1,4 @@
-"""python notarize.py FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+"""python notarize.py FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
 
 It reads ATTESTRY_SERVER and ATTESTRY_TOKEN.
 """
@@ -32,6 +32,7 @@ notarized = post("/v1/notarize", {"sha256": sha256, "subject": record}, headers)
 Path(f"{file}.proof").write_bytes(base64.b64decode(notarized["proof"]))
 print(f"entry {notarized['entry']}")
 
-verdict = post("/v1/verify", {"sha256": sha256, "proof": notarized["proof"]}, {})["verdict"]
-print(verdict)
-sys.exit(verdict != "verified")
+# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
+answer = post("/v1/verify", {"sha256": sha256, "proof": notarized["proof"], "hasNoProofInside": True}, {})
+print(f"reliable: {answer['isReliable']}")
+sys.exit(not answer["isReliable"])

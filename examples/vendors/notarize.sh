@@ -1,5 +1,5 @@
 #!/bin/sh
-# sh notarize.sh FILE RECORD: notarizes the file, keeps its proof, and asks for the verdict.
+# sh notarize.sh FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
 # It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. RECORD must have no quotes or backslashes.
 set -eu
 file=$1 record=$2
@@ -21,7 +21,8 @@ proof=$(echo "$answer" | member proof)
 echo "$proof" | base64 -d >"$file.proof"
 echo "entry $(echo "$answer" | member entry)"
 
-post /v1/verify "{\"sha256\":\"$sha256\",\"proof\":\"$proof\"}"
-verdict=$(echo "$answer" | grep -o '"verdict":"[a-z_]*"' | head -n 1 | member verdict)
-echo "$verdict"
-[ "$verdict" = verified ]
+# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
+post /v1/verify "{\"sha256\":\"$sha256\",\"proof\":\"$proof\",\"hasNoProofInside\":true}"
+is_reliable=$(echo "$answer" | member isReliable)
+echo "reliable: $is_reliable"
+[ "$is_reliable" = true ]

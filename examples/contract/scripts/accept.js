@@ -10,12 +10,12 @@ const { proof } = await readContractProof(proofFile, { chainId, anchors });
 const permit = sha256(await readFile(file));
 
 // The contract knows only the revocations that somebody has presented, so the notary is asked too.
-const { verdict } = await verifyFile(file, { proof: proofFile });
+const { isReliable, summary } = await verifyFile(file, { proof: proofFile });
 
 try {
   await (await openDesk()).simulate.accept([permit, proof]);
-  if (verdict !== "verified") {
-    console.log(`Not sent: the notary's verdict is ${verdict}`);
+  if (!isReliable) {
+    console.log(`Not sent. ${summary}`);
     process.exit(1);
   }
   console.log(`Accepted, for ${await sendToDesk("accept", [permit, proof])} gas`);
