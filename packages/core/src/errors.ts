@@ -119,6 +119,7 @@ export type ErrorCode =
   | "UNAVAILABLE_SIGN_IN"
   | "UNAVAILABLE_KEYS"
   | "UNAVAILABLE_EVIDENCE"
+  | "UNAVAILABLE_AUDIT"
   | "UNAVAILABLE_FONT"
   | "PUSHBACK"
   | "USAGE"
@@ -311,6 +312,11 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     503,
     true,
     "The key service for stored files cannot be reached, or lacks the required key. Nothing was lost.",
+  ),
+  UNAVAILABLE_AUDIT: inconclusive(
+    503,
+    false,
+    "Some stored data could not be checked. The audit lists that data, and the next step.",
   ),
   UNAVAILABLE_FONT: inconclusive(
     501,

@@ -66,7 +66,7 @@ export { version } from "@attestry/platform/internal/system";
 export type { VaultAuditSummary } from "@attestry/vault/internal/vault";
 export { saveAuditResult, saveAuditResult as noteAuditResult } from "./app/alarms/saved-alarms.ts";
 export { type AppOptions, createApp } from "./app/app.ts";
-export { type AuditDataOptions, auditData, type DataAuditSummary } from "./app/audit/audit-data.ts";
+export { type AuditDataOptions, auditData, type DataAuditSummary, runDataAudit } from "./app/audit/audit-data.ts";
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
 export { parseRegisters, parseTimeZone } from "./app/office.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";

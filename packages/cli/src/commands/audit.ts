@@ -8,6 +8,7 @@ import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
 import { readFolderPassphrase } from "../serve/serving-options.ts";
+import { readFolderWitnessKeys } from "../serve/witness-files.ts";
 import { databaseUrl, dataFolder } from "../settings/cli-settings.ts";
 import { type Output, sanitize, writeStdout } from "../terminal/output.ts";
 import { createProgress, formatCount, formatNumber } from "../terminal/progress.ts";
@@ -15,15 +16,14 @@ import { createProgress, formatCount, formatNumber } from "../terminal/progress.
 const flags = {
   "--data <dir>": "the data folder of a server or a witness (default: $ATTESTRY_DATA or ~/.attestry)",
   "--database <url>": "the database with the log (or set ATTESTRY_DATABASE)",
-  "--witness <vkey...>": "check the cosignatures of this witness key; repeat it for each key",
+  "--witness <vkey...>": "check the cosignatures of these witness keys (default: the witnesses in the data folder)",
   "--passphrase-file <file>": "the passphrase of the stored files' keyring (or set ATTESTRY_PASSPHRASE)",
-  "--json": "print one JSON object with ok, treeSize, vault, registers, findings, and what was not checked",
+  "--json": "print one JSON object with ok, findings, gaps, treeSize, vault, registers and limits",
 };
 
 type Options = OptionsOf<typeof flags>;
 
 const notes: readonly string[] = [
-  "Without the passphrase, it skips what is encrypted: stored files, and the names in registers.",
   'A line that begins with "!" names an entry that its signer was not allowed to make. That needs no repair, but ' +
     "consider revoking the signer's key.",
   "You can audit a folder on a full disk, or a read-only snapshot that includes the -wal files. Do not start the " +
@@ -50,7 +50,7 @@ export function configure(command: Command): void {
     "attestry audit --data /var/lib/attestry": "checks everything that is stored there",
     "attestry audit --data /var/lib/attestry --json": "the same for a script",
   });
-  addExitCodesHelp(command, "0 no inconsistencies · 1 at least one");
+  addExitCodesHelp(command, "0 no inconsistencies · 1 at least one · 3 some stored data could not be checked");
   addNotesHelp(command, notes);
   setAction<Options>(command, audit);
 }
@@ -85,7 +85,7 @@ async function audit({ output }: CommandContext, options: Options): Promise<Exit
     data,
     passphrase: await readFolderPassphrase(options),
     ...(database === undefined ? {} : { database }),
-    witnessKeys: options.witness ?? [],
+    witnessKeys: options.witness ?? (await readFolderWitnessKeys(data)),
     onProgress(entries, total) {
       progress.setTotal(total, 0);
       advanceTo(entries);
@@ -103,17 +103,25 @@ async function audit({ output }: CommandContext, options: Options): Promise<Exit
     throw database === undefined ? explainMissingLog(error, data) : error;
   });
   const reporter = output.json ? createJsonReporter() : createTextReporter(output, data, () => progress.clear());
-  let findingCount = 0;
   for (let result = firstResult; ; result = await findings.next()) {
     if (result.done) {
       progress.finish();
-      reporter.end(result.value, findingCount);
-      saveAuditResult(data, findingCount > 0);
-      return findingCount === 0 ? 0 : 1;
+      const verdict = verdictOf(result.value);
+      reporter.end(result.value, verdict);
+      // An incomplete audit neither raises an alarm nor clears one.
+      if (verdict !== "incomplete") saveAuditResult(data, verdict === "failed");
+      return exitCodeByVerdict[verdict];
     }
-    findingCount++;
     reporter.add(result.value);
   }
+}
+
+const exitCodeByVerdict = { passed: 0, failed: 1, incomplete: 3 } as const;
+type AuditVerdict = keyof typeof exitCodeByVerdict;
+
+function verdictOf({ findings, gaps }: DataAuditSummary): AuditVerdict {
+  if (findings > 0) return "failed";
+  return gaps.length > 0 ? "incomplete" : "passed";
 }
 
 /** Turns NOT_FOUND into a usage error: a folder without a log is a wrong argument, not an inconsistency. */
@@ -125,7 +133,7 @@ function explainMissingLog(error: unknown, data: string): unknown {
 
 interface AuditReporter {
   add(finding: AuditFinding): void;
-  end(summary: DataAuditSummary, findingCount: number): void;
+  end(summary: DataAuditSummary, verdict: AuditVerdict): void;
 }
 
 /** Streams one JSON object, finding by finding: a badly damaged log has more findings than fit in memory. */
@@ -137,14 +145,14 @@ function createJsonReporter(): AuditReporter {
       writeStdout(separator + JSON.stringify(finding));
       separator = ",";
     },
-    end({ head, vault, registers, witness, limits, unknown, unentitled, notChecked }, findingCount) {
+    end({ head, vault, registers, witness, limits, unknown, unentitled, notChecked, gaps }, verdict) {
       const { size = 0, rootHash, time } = head ?? {};
       const headFields = {
         ...(rootHash && { rootHash: encodeHex(rootHash) }),
         ...(time && { checkpointTime: formatIsoTime(time) }),
       };
       writeStdout(
-        `],${JSON.stringify({ ok: findingCount === 0, treeSize: size, ...headFields, ...(vault && { vault: vaultTotalsOf(vault) }), registers, witness, unknown, unentitled, limits, notChecked }).slice(1)}\n`,
+        `],${JSON.stringify({ ok: verdict === "passed", gaps, treeSize: size, ...headFields, ...(vault && { vault: vaultTotalsOf(vault) }), registers, witness, unknown, unentitled, limits, notChecked }).slice(1)}\n`,
       );
     },
   };
@@ -166,7 +174,7 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
       if (code === "record-changed")
         output.line("    The values are not shown here. An auditor sees both at /admin/audit, after an audit there.");
     },
-    end({ head, vault, registers, witness, limits, unknown, unentitled }, findingCount) {
+    end({ head, vault, registers, witness, limits, unknown, unentitled, findings, gaps }, verdict) {
       const registersText =
         registers &&
         `; ${formatCount(registers.records, "record")} of registers, ${formatNumber(registers.steps)} changes and rule files${registers.erased > 0 ? `, ${formatCount(registers.erased, "value")} erased on lawful orders` : ""}`;
@@ -175,16 +183,21 @@ function createTextReporter(output: Output, data: string, clearProgress: () => v
       const logText = `${formatCount(head?.size ?? 0, "entry", "entries")}, every tile, root, checkpoint and index row`;
       const witnessText = witness && `the checkpoints that the witness in ${sanitize(data)} cosigned last`;
       const scope = witnessText ?? `${logText}${vaultText ?? ""}${registersText ?? ""} of ${sanitize(data)}`;
-      const failureText = formatCount(findingCount, "inconsistency", "inconsistencies");
+      const failureText = formatCount(findings, "inconsistency", "inconsistencies");
       const successText =
         unknown.length === 0 ? "✓ No inconsistencies" : "✓ No inconsistencies in what could be compared";
-      if (findingCount === 0) output.line(`${output.style(["green", "bold"], successText)}: ${scope}.`);
-      else output.line(`${output.style(["red", "bold"], `✗ ${failureText}`)}, named above: ${scope}.`);
-      if (findingCount > 0 && witness === undefined)
+      const headlines = {
+        passed: `${output.style(["green", "bold"], successText)}: ${scope}.`,
+        failed: `${output.style(["red", "bold"], `✗ ${failureText}`)}, named above: ${scope}.`,
+        incomplete: `${output.style(["yellow", "bold"], "? The audit is incomplete")}: some data in ${sanitize(data)} could not be checked.`,
+      };
+      output.line(headlines[verdict]);
+      for (const gap of gaps) output.line(`${output.style("yellow", "?")} ${sanitize(gap)}`);
+      if (verdict === "failed" && witness === undefined)
         output.line("  Save the audit's report at /admin/audit first. Then stop the server, and run attestry repair.");
       for (const { origin, treeSize } of witness?.logs ?? []) output.line(`  ${sanitize(origin)}: size ${treeSize}`);
       for (const entry of unentitled) output.line(`${output.style("yellow", "!")} ${sanitize(entry)}`);
-      for (const limit of limits) {
+      for (const limit of limits.filter((text) => !gaps.includes(text))) {
         const mark = vault?.misreadings?.includes(limit) ? output.style("yellow", "!") : " ";
         output.line(`${mark} Not checked: ${sanitize(limit)}`);
       }

@@ -156,7 +156,7 @@ export function configure(command: Command): void {
   });
   addExitCodesHelp(
     command,
-    "0 restored, and no inconsistencies · 1 damaged data · 3 a witness or ledger gave no answer",
+    "0 restored, and no inconsistencies · 1 damaged data · 3 the audit is incomplete, or a witness or ledger gave no answer",
   );
   addNotesHelp(command, notes);
   async function dispatch({ output }: CommandContext): Promise<ExitCode> {
@@ -303,15 +303,17 @@ async function restore(output: Output, options: Options, passphrase: string | un
       "Warning: this server kept its stored files in an object store, and the copy keeps them in its database, which suits only a few gigabytes. For more, restore with --object-store FILE or --keep-object-store.",
     );
   for (const path of unreadProofs) output.note(sanitize(`${path} cannot be read as a proof, and was not compared.`));
-  const findingCount = options.prepare
-    ? 0
+  const { findingCount, gaps } = options.prepare
+    ? { findingCount: 0, gaps: [] }
     : await auditCopy({ data, passphrase, ...(database && { database }) }, result, output);
-  const ok = findingCount === 0 && result.problems.length === 0;
-  output.printJson({ ok, ...toRestoreJson(result), unreadProofs, findings: findingCount });
+  const hasProblems = findingCount > 0 || result.problems.length > 0;
+  const ok = !hasProblems && gaps.length === 0;
+  output.printJson({ ok, ...toRestoreJson(result), unreadProofs, findings: findingCount, gaps });
   if (options.prepare) output.line("\nNext, after the final backup: run this again without --prepare.");
-  else await printNextSteps(result.newerCopies ?? [], data, { ...options, database, hasProblems: !ok }, output);
-  if (!ok) return 1;
-  return result.missing?.sourceResponses.some((response) => "problem" in response) ? 3 : 0;
+  else await printNextSteps(result.newerCopies ?? [], data, { ...options, database, hasProblems }, output);
+  if (hasProblems) return 1;
+  const isUnanswered = result.missing?.sourceResponses.some((response) => "problem" in response);
+  return gaps.length > 0 || isUnanswered ? 3 : 0;
 }
 
 /** The restored settings may name files of a machine that is gone. */
@@ -340,15 +342,15 @@ function parseWitnessUrl(text: string): string {
 }
 
 /**
- * Audits the restored copy, and returns the number of inconsistencies. Objects and values that the restore left out
- * because they were erased or had not arrived are not counted.
+ * Audits the restored copy. Objects and values that the restore left out because they were erased or had not arrived
+ * are not counted as inconsistencies.
  */
 async function auditCopy(
   options: AuditDataOptions,
   { erased, notArrived, problems }: RestoreResult,
   output: Output,
-): Promise<number> {
-  const { auditData } = await import("@attestry/server");
+): Promise<{ readonly findingCount: number; readonly gaps: readonly string[] }> {
+  const { runDataAudit } = await import("@attestry/server");
   const isExpected = ({ problem, at: location }: AuditFinding): boolean =>
     problem === "missing" &&
     erased.some((erasure) =>
@@ -358,12 +360,15 @@ async function auditCopy(
     );
   output.line("\nAuditing the copy. The server can be started meanwhile.");
   let findingCount = 0;
-  for await (const finding of auditData(options)) {
-    if (isExpected(finding) || notArrived.some(({ object }) => object === finding.at.object)) continue;
+  const { gaps } = await runDataAudit(options, (finding) => {
+    if (isExpected(finding) || notArrived.some(({ object }) => object === finding.at.object)) return;
     findingCount += 1;
     output.line(`✗ ${sanitize(finding.message)}`);
-  }
-  const cleanText = problems.length === 0 ? "✓ No inconsistencies." : "The audit found nothing beyond the ✗ above.";
-  output.line(findingCount === 0 ? cleanText : `✗ Inconsistencies: ${formatNumber(findingCount)}.`);
-  return findingCount;
+  });
+
+  for (const gap of gaps) output.line(`? ${sanitize(gap)}`);
+  if (findingCount > 0) output.line(`✗ Inconsistencies: ${formatNumber(findingCount)}.`);
+  else if (gaps.length > 0) output.line("? The audit is incomplete. To repeat it, run attestry audit.");
+  else output.line(problems.length === 0 ? "✓ No inconsistencies." : "The audit found nothing beyond the ✗ above.");
+  return { findingCount, gaps };
 }

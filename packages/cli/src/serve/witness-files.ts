@@ -4,6 +4,7 @@ import { groupOf, type ListedLog, parseLogList, satisfies } from "@attestry/core
 import { defaultWitnessRequestsPerDay } from "@attestry/platform/internal/settings-schema";
 import type { ServerOptions, WitnessOption } from "@attestry/server";
 import { parseOptionValue, parseWholeNumber, readText, serverUrl } from "../settings/cli-settings.ts";
+import { loadFolderSettings } from "../settings/folder-settings.ts";
 import { readPolicy } from "../trust/read-trust.ts";
 import { isSamePeer, readPeers, witnessListPath } from "../witness/peer-lists.ts";
 
@@ -31,6 +32,15 @@ export async function readWitnessSettings(options: WitnessCliOptions, dataDir: s
     ...settings,
     witnesses: [...settings.witnesses, ...publicWitnesses.map((witness) => ({ ...witness, intervalMs }))],
   };
+}
+
+/** The keys of the witnesses that a folder's settings and its list of witnesses name. @throws USAGE, USAGE_FILE */
+export async function readFolderWitnessKeys(dataDir: string): Promise<string[]> {
+  const file = await loadFolderSettings(dataDir);
+  const names = ["witness", "witnessPolicy", "publicWitness"];
+  const options = Object.fromEntries(names.map((name) => [name, file?.readValue(name)]));
+  const { witnesses } = await readWitnessSettings(options, dataDir);
+  return witnesses.flatMap(({ verifierKeys }) => verifierKeys);
 }
 
 /** The witnesses of a policy; or those of `--witness`, and those that were added to the folder. */

@@ -336,7 +336,7 @@ export interface AuditFinding {
   readonly message: string;
 }
 
-/** An audit has passed only if it has no findings and no problem; an unfinished one has no scope */
+/** An audit has passed only if it has no findings and no problem; one that an error stopped has no scope */
 export interface AuditReport {
   readonly startedAt: string;
   readonly endedAt: string;

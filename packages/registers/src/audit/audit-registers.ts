@@ -3,7 +3,7 @@
  * force must give the stored record.
  */
 
-import { isAttestryError } from "@attestry/core";
+import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
 import { parseErasure, rulesContentType } from "@attestry/core/register";
@@ -113,7 +113,7 @@ async function* auditStore(
   );
   yield* findMissingRecords(store);
   yield* runBookmarked(bookmarks, "histories", () => auditCollections([historyCollection], createInspector(deps)));
-  // A missing keyring is not reported, since an auditor's copy may have none.
+  // A missing keyring is no damage, since an auditor's copy may have none. The names are then not checked.
   const wrappedKey = await readWrappedKey(store);
   if (wrappedKey !== undefined && readKeyringStatus(folder, wrappedKey) === "other") {
     const message = `${registersKeyMissingMessage} It is from before a replacement of that key, or one of the two was changed.`;
@@ -164,10 +164,13 @@ async function* auditStore(
   yield* auditItems(inspector);
   return createSummary(
     createAuditLimit("unsigned-applications"),
-    ...(secretsOrError instanceof Error && !isDamaged
-      ? [createAuditLimit("registers-names", { reason: secretsOrError.message })]
-      : []),
+    ...(secretsOrError instanceof Error && !isDamaged ? [describeUnreadNames(secretsOrError)] : []),
   );
+}
+
+function describeUnreadNames({ code, message }: AttestryError): AuditLimit {
+  const reason = code === "USAGE_PASSPHRASE" ? "Give the passphrase of their key: --passphrase-file FILE." : message;
+  return createAuditLimit("registers-names", { reason });
 }
 
 async function* auditItems(inspector: RegisterInspector): FindingStream<void> {

@@ -45,7 +45,7 @@ test("the audit covers log and vault while the notary runs, and decrypts content
   assert.deepEqual((await audit("correct horse")).found, [`segment changed ${id} 1`]);
   const locked = await audit();
   assert.deepEqual([locked.found, locked.summary.vault?.bytes], [[], 0]);
-  assert.ok(locked.summary.limits.some((limit) => limit.includes("keys were not given")));
+  assert.match(locked.summary.gaps.join(), /could not be decrypted/);
   await assert.rejects(audit("wrong"), { code: "USAGE_PASSPHRASE" });
 });
 

@@ -66,7 +66,7 @@ export async function* auditVault(options: VaultAuditOptions): AsyncGenerator<Au
   }
   const limits = [
     createAuditLimit("uploads"),
-    ...(audit.keys === undefined ? [createAuditLimit("vault-keys")] : []),
+    ...(audit.keys === undefined && totals.objects > 0 ? [createAuditLimit("vault-keys")] : []),
     ...(audit.retainedCount > 0 ? [createAuditLimit("retained", { count: audit.retainedCount })] : []),
   ];
   return {

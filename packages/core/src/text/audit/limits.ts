@@ -16,7 +16,7 @@ const messageTemplates: Readonly<Record<AuditLimitCode, string>> = {
   uploads:
     "The stored segments of uploads without a statement are not checked, and an upload or preview that was deleted is not missed.",
   "vault-keys":
-    "No content was decrypted, since the keys were not given; changed segments are not detected without them.",
+    "The content of the stored files could not be decrypted. Give the passphrase of their keys: --passphrase-file FILE.",
   retained: "Erased records whose encrypted content is kept until the storage's retention policy ends: {count}.",
   "joined-photo":
     "Whether the photo {name} and the recording of the same name belong in their cases. An earlier version made them one exhibit. They are separate now, and both have kept its holds and cases. See in their custody reports who got them.",
@@ -35,8 +35,8 @@ const messageTemplates: Readonly<Record<AuditLimitCode, string>> = {
   "unsigned-applications": "Unsigned applications are not in the log: a deleted one is not noticed.",
   "registers-damaged-log": "Applications, orders and names in registers were not checked, since the log is damaged.",
   "registers-not-upgraded":
-    "Applications, orders and names in registers: the log has no facts about them until this version has started once.",
-  "registers-names": "The names in registers were not decrypted: {reason}",
+    "Applications, orders and names in registers: the log has no facts about them yet. Start the server once, and audit again.",
+  "registers-names": "The names in registers could not be decrypted: {reason}",
   "replaced-passkey":
     'In version {version} of the rules of "{register}", the operator replaced an officer\'s passkey without its approval. Ask that officer whether it was lost.',
   "acknowledged-recovery":

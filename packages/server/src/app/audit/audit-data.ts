@@ -45,6 +45,7 @@ import { allSchemas } from "../all-schemas.ts";
 import { formerTriggers } from "../upgrade/former-triggers.ts";
 import { readLegacyWitnessMarker } from "../upgrade/legacy-marker-files.ts";
 import { type AnchorCounts, auditAnchors } from "./audit-anchors.ts";
+import { isGap } from "./audit-gaps.ts";
 import { auditPart } from "./audit-part.ts";
 import type { AuditPart } from "./audit-report.ts";
 import { auditSettings } from "./audit-settings.ts";
@@ -62,8 +63,8 @@ export interface AuditDataOptions {
   /** C2SP verifier keys of witnesses, whose cosignatures are then checked. */
   readonly witnessKeys?: readonly string[];
   /**
-   * The passphrase of the vault's keyring. Without it, and without a generated one beside the keyring, no content is
-   * checked.
+   * The passphrase of the vault's keyring. Without it, and without a generated one beside the keyring, encrypted data
+   * is among the summary's `gaps`.
    */
   readonly passphrase?: string | undefined;
   /** Called now and then with the progress: the number of entries checked, and their total. */
@@ -85,6 +86,11 @@ export interface DataAuditSummary extends AuditSummary {
   readonly unentitled: readonly string[];
   /** `unentitled`, then `limits`, with their codes. Empty for a witness's folder. */
   readonly notChecked: readonly AuditLimit[];
+  /**
+   * Stored data that the audit should have checked and could not, as sentences that name the next step; also in
+   * `limits`. The audit has passed only if it has no findings and no gaps.
+   */
+  readonly gaps: readonly string[];
   /** Undefined when there is no vault. */
   readonly vault: VaultAuditSummary | undefined;
   /** Undefined when there is no register. */
@@ -105,7 +111,7 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
     const { findings, logs, ...summary } = await auditWitness(folder, readLegacyWitnessMarker);
     yield* findings.map(boundFinding);
     const emptySummary = { notChecked: [], head: undefined, unentitled: [], vault: undefined, registers: undefined };
-    return { ...emptySummary, ...summary, findings: findings.length, witness: { logs } };
+    return { ...emptySummary, ...summary, gaps: [], findings: findings.length, witness: { logs } };
   }
   await using resources = new AsyncDisposableStack();
   const storage = resources.adopt(await openStorage(folder, options.database), (resource) => resource.close());
@@ -117,6 +123,19 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
     if (next.done) return { ...next.value, findings };
     findings += 1;
     yield boundFinding(next.value);
+  }
+}
+
+/** Runs a whole audit, and passes each finding to `onFinding`. @throws as `auditData` */
+export async function runDataAudit(
+  options: AuditDataOptions,
+  onFinding: (finding: AuditFinding) => void,
+): Promise<DataAuditSummary> {
+  const audit = auditData(options);
+  for (;;) {
+    const next = await audit.next();
+    if (next.done) return next.value;
+    onFinding(next.value);
   }
 }
 
@@ -230,6 +249,7 @@ async function* auditAll(
     unknown: messagesOf(settingsResult.unknown),
     unentitled: messagesOf(unentitled),
     notChecked: [...unentitled, ...limits].map(boundLimit),
+    gaps: messagesOf(limits.filter(isGap)),
     vault,
     registers,
   };

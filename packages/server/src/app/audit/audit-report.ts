@@ -30,7 +30,7 @@ export interface AuditReport {
   readonly endedAt: string;
   /** The principal who started the audit. */
   readonly by: string;
-  /** Absent when the audit did not finish. */
+  /** Absent when an error stopped the audit. */
   readonly scope?: AuditScope;
   /** Number of inconsistencies. */
   readonly findings: number;
@@ -74,7 +74,7 @@ const differenceSchema = defineResource("AuditDifference", "A field as the log h
 
 export const auditReportSchema = defineResource(
   "AuditReport",
-  "An audit has passed only if it has no findings and no problem; an unfinished one has no scope",
+  "An audit has passed only if it has no findings and no problem; one that an error stopped has no scope",
   {
     startedAt: text,
     endedAt: text,

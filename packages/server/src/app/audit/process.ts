@@ -6,9 +6,9 @@
 import { errorCatalogue, isAttestryError } from "@attestry/core";
 import type { AuditFinding } from "@attestry/notary/internal/audit";
 import { routeRequests } from "@attestry/platform/internal/process-proxy";
-import { type AuditDataOptions, auditData } from "./audit-data.ts";
+import { type AuditDataOptions, runDataAudit } from "./audit-data.ts";
 import { type AuditPart, type AuditReport, maxListedFindings } from "./audit-report.ts";
-import { toReportFields } from "./report-fields.ts";
+import { type ReportFields, toReportFields } from "./report-fields.ts";
 
 export type AuditTask = Pick<AuditDataOptions, "data" | "database" | "witnessKeys" | "passphrase"> & {
   /** Those of the audit that is continued. */
@@ -31,7 +31,7 @@ export interface AuditProgress {
 export type AuditMessage =
   | { readonly progress: AuditProgress; readonly bookmarks: ReadonlyMap<string, unknown> }
   | { readonly finding: AuditFinding }
-  | { readonly ended: Pick<AuditReport, "scope" | "limits" | "notChecked" | "unknown" | "findings"> }
+  | { readonly ended: ReportFields & Pick<AuditReport, "findings"> }
   | { readonly problem: NonNullable<AuditReport["problem"]> };
 
 /** Milliseconds between two progress messages. */
@@ -47,7 +47,7 @@ async function runAudit(task: AuditTask): Promise<AuditMessage> {
     lastSentAt = Date.now();
     send({ progress, bookmarks });
   };
-  const findingStream = auditData({
+  const options: AuditDataOptions = {
     ...task,
     bookmarks: {
       get: (name) => bookmarks.get(name),
@@ -57,13 +57,13 @@ async function runAudit(task: AuditTask): Promise<AuditMessage> {
     onRecords: (records) => updateProgress({ records }),
     onProgress: (entries, total) => updateProgress({ entries, total }),
     onObjects: (objects) => updateProgress({ objects }),
-  });
-  for (;;) {
-    const next = await findingStream.next();
-    if (next.done) return { ended: { ...toReportFields(next.value), findings: progress.findings } };
-    if (progress.findings < maxListedFindings) send({ finding: next.value });
+  };
+  const summary = await runDataAudit(options, (finding) => {
+    if (progress.findings < maxListedFindings) send({ finding });
     updateProgress({ findings: progress.findings + 1 });
-  }
+  });
+  if (summary.gaps.length > 0) console.error(summary.gaps.join("\n"));
+  return { ended: { ...toReportFields(summary), findings: progress.findings } };
 }
 
 function send(message: AuditMessage): void {

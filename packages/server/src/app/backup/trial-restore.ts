@@ -5,7 +5,7 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
 import { listEarlierOrigins } from "@attestry/notary/internal/log";
 import { type BackupState, saveRestoreTrialResult } from "@attestry/platform/internal/folder";
-import { auditData } from "../audit/audit-data.ts";
+import { runDataAudit } from "../audit/audit-data.ts";
 import { chunkBytes } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { acquireScratchLock } from "./folder-lock.ts";
@@ -21,6 +21,7 @@ export type TrialResult = NonNullable<BackupState["trial"]>;
 
 /** The bytes that a trial leaves free, since the notary may be writing to the same disk. */
 const reserveBytes = 200e6;
+const maxNamedProblems = 3;
 
 /**
  * Only reads the backup, and may run beside the notary. The result is noted in the data folder.
@@ -71,9 +72,11 @@ async function restoreAndAudit(
   // A file that is still on its way is no damage, and the check `backup` shows it.
   const messages = [...new Set(problems).difference(new Set(notArrived.map(describePendingObject)))];
   const pendingIds = new Set<unknown>(notArrived.map(({ object }) => object));
-  for await (const { message, at } of auditData({ data: copyPath, passphrase }))
-    if (!pendingIds.has(at.object) && messages.push(message) >= 3) break;
-  return { snapshot: snapshot.number, ...(messages.length > 0 && { problem: messages.slice(0, 3).join(" ") }) };
+  const { gaps } = await runDataAudit({ data: copyPath, passphrase }, ({ message, at }) => {
+    if (!pendingIds.has(at.object) && messages.length < maxNamedProblems) messages.push(message);
+  });
+  const problem = [...messages, ...gaps].slice(0, maxNamedProblems).join(" ");
+  return { snapshot: snapshot.number, ...(problem !== "" && { problem }) };
 }
 
 function checkFreeSpace(scratch: string, neededBytes: number): void {

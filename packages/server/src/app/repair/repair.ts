@@ -24,7 +24,7 @@ import { hasKeyStore, loadKeysToRead, repairVault } from "@attestry/vault/intern
 import { type Logger, pino } from "pino";
 import { describeAlarm, readAlarms, readSavedAlarms, saveAuditResult } from "../alarms/saved-alarms.ts";
 import { repairAnchors } from "../audit/audit-anchors.ts";
-import { type AuditDataOptions, auditData } from "../audit/audit-data.ts";
+import { type AuditDataOptions, runDataAudit } from "../audit/audit-data.ts";
 import { maxListedFindings, repairedNoteName } from "../audit/audit-report.ts";
 import { acquireFolderLock } from "../backup/folder-lock.ts";
 import { createKeyExchange } from "../keys/shared/key-exchange.ts";
@@ -258,12 +258,19 @@ function auditOptionsOf({ data, database, passphrase, witnessKeys = [] }: Repair
 
 async function collectFindings(job: RepairJob): Promise<AuditFinding[]> {
   const findings: AuditFinding[] = [];
+  function addUnfinished(reason: string): void {
+    const message = `The audit could not finish: ${reason}`;
+    findings.push({ code: "part-unfinished", record: "storage", problem: "unreadable", at: {}, message });
+  }
+
   try {
-    for await (const finding of auditData(auditOptionsOf(job))) if (findings.push(finding) === maxListedFindings) break;
+    const { gaps } = await runDataAudit(auditOptionsOf(job), (finding) => {
+      if (findings.length < maxListedFindings) findings.push(finding);
+    });
+    if (findings.length === 0) gaps.forEach(addUnfinished);
   } catch (error) {
     if (!isAttestryError(error) || job.needsBackup.length === 0) throw error;
-    const message = `The audit could not finish: ${error.message}`;
-    findings.push({ code: "part-unfinished", record: "storage", problem: "unreadable", at: {}, message });
+    addUnfinished(error.message);
   }
   return findings;
 }

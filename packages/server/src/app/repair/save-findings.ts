@@ -1,13 +1,13 @@
 /** Before a repair changes anything, it audits the data as it is, and keeps the findings as evidence. */
 import { isAttestryError } from "@attestry/core";
 import type { AuditFinding } from "@attestry/notary/internal/audit";
-import { type AuditDataOptions, auditData } from "../audit/audit-data.ts";
+import { type AuditDataOptions, runDataAudit } from "../audit/audit-data.ts";
 import { type AuditReport, maxListedFindings } from "../audit/audit-report.ts";
 import { toReportFields } from "../audit/report-fields.ts";
 import type { RepairEvidence } from "./repair-evidence.ts";
 
 /**
- * @returns the report's file; undefined if the audit has passed
+ * @returns the report's file; undefined if the audit has no findings
  * @throws USAGE_PASSPHRASE; if the report cannot be written, so that nothing is repaired without it
  */
 export async function saveFindings(options: AuditDataOptions, evidence: RepairEvidence): Promise<string | undefined> {
@@ -16,11 +16,11 @@ export async function saveFindings(options: AuditDataOptions, evidence: RepairEv
   let findings = 0;
   let outcome: Pick<AuditReport, "limits" | "scope" | "problem">;
   try {
-    const audit = auditData(options);
-    let next = await audit.next();
-    for (; !next.done; next = await audit.next()) if (++findings <= maxListedFindings) named.push(next.value);
+    const summary = await runDataAudit(options, (finding) => {
+      if (++findings <= maxListedFindings) named.push(finding);
+    });
     if (findings === 0) return undefined;
-    outcome = toReportFields(next.value);
+    outcome = toReportFields(summary);
   } catch (error) {
     if (isAttestryError(error) && error.code === "USAGE_PASSPHRASE") throw error;
     // Damage that stops the audit must not stop the repair, which may mend it.
