@@ -167,7 +167,8 @@ async function promptAndWrite(data: string, cliValues: CliValues, skipPrompts: b
   const complete = async (prompt?: Prompt): Promise<BucketAnswers> =>
     completeBucket(await completeAnswers(cliValues, data, isNew, prompt), cliValues, data, prompt);
   const { answers, keyFile, notes: bucketNotes } = await (skipPrompts ? complete() : withPrompts(complete));
-  await writeFolder(data, { ...deriveSettings(answers, isNew), ...answers }, !skipPrompts, keyFile);
+  const declinedBackup = answers["backupTo"] === undefined && { backupEvery: "off" };
+  await writeFolder(data, { ...deriveSettings(answers, isNew), ...declinedBackup, ...answers }, !skipPrompts, keyFile);
   for (const note of bucketNotes) output.note(sanitize(note));
 }
 

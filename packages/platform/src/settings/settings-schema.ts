@@ -134,7 +134,7 @@ const backupSettings: SettingGroup = {
     backupEvery: {
       flags: "--backup-every <hours>",
       description:
-        "hours between snapshots, or off for no backups at all; embedded storage also backs up each change within a minute",
+        "hours between snapshots, or off for no automatic backups; off without backupTo declines a backup; embedded storage also backs up each change within a minute",
       example: "24",
       defaultValue: "1",
       format: wholeNumberFormat(1, 8760, "off"),

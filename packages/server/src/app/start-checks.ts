@@ -7,6 +7,7 @@ import type { SecurityLog } from "@attestry/platform/internal/http";
 import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
+import { hasRecords } from "./checks/has-records.ts";
 import { ledgerNodeChecks } from "./checks/ledger-node-checks.ts";
 import { type OfficeSubject, officeChecks } from "./checks/office-checks.ts";
 import { partnerChecks } from "./checks/partner-checks.ts";
@@ -84,7 +85,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
     const hasNamedNodes = registerLedgerItems.some(({ code }) => code === "register-ledger-degraded");
     return [
       ...costly.items,
-      ...(await run(folderChecks, { folder, now, running })),
+      ...(await run(folderChecks, { folder, now, running, hasRecords: () => hasRecords(notary.storage) })),
       ...refreshItems,
       ...(await run(statusChecks, { status, now, checkReady: () => notary.checkReady(), findWitnessProblem })),
       ...registerLedgerItems,

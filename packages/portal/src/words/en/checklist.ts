@@ -57,6 +57,7 @@ const codes: Readonly<Record<ChecklistItem["code"], (facts: Facts) => string>> =
   "backup-on-own-disk": () => "The backup is on the server’s own disk, and would be lost with it.",
   "backup-repaired": () => "Files in the backup were damaged, and were written again. Have its storage checked.",
   "backup-missing": () => "There is no backup yet.",
+  "backup-needed": () => "The server has records, and no working backup.",
   "backup-old": ({ time }) => `The last backup is more than a day old: ${time}.`,
   "backup-behind": ({ time }) => `Keys or renewals have changed since the backup of ${time}.`,
   "backup-unreachable": () => "The backup location cannot be reached.",

@@ -62,6 +62,7 @@ export const checklist: typeof en = {
     "backup-repaired": () =>
       "Había archivos dañados en la copia, y se han vuelto a escribir. Haga revisar su almacenamiento.",
     "backup-missing": () => "Todavía no hay ninguna copia de seguridad.",
+    "backup-needed": () => "El servicio ya guarda datos, pero no tiene ninguna copia de seguridad que funcione.",
     "backup-old": ({ time }) => `La última copia tiene más de un día: ${time}.`,
     "backup-behind": ({ time }) => `Han cambiado claves o renovaciones desde la copia del ${time}.`,
     "backup-unreachable": () => "No se puede acceder al lugar de las copias de seguridad.",

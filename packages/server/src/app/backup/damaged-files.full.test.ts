@@ -47,7 +47,9 @@ test("an unreadable file is skipped and named, unless it is the notary's", { ski
   const expected = ["log-old.db", "private", "self", "settings.yaml.bak", "thumbs.db", "tls/up"];
   async function listWarnings(): Promise<unknown[]> {
     const checks = { files: folderChecks["backup-files"] ?? assert.fail() };
-    return (await runChecks(checks, { folder: dataFolder(data), now: 0 })).map(({ about }) => about);
+    return (await runChecks(checks, { folder: dataFolder(data), now: 0, hasRecords: async () => true })).map(
+      ({ about }) => about,
+    );
   }
 
   using writer = openIncrementWriter(options);

@@ -1,4 +1,4 @@
-/** The checks of a data folder's backup. They read only the folder's notes, since the backup's share may hang. */
+/** The checks of a data folder's backup. They never read the backup itself, since its share may hang. */
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import {
   type BackupState,
@@ -7,6 +7,8 @@ import {
   readLastBackupTime,
   readLockState,
 } from "@attestry/platform/internal/folder";
+import { isRehearsalFolder } from "@attestry/platform/internal/own-notary";
+import { loadSettings } from "@attestry/platform/internal/settings-file";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { BackupPlan } from "../backup/backups.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
@@ -20,6 +22,7 @@ export interface BackupSubject {
   readonly folder: DataFolder;
   /** Seconds of Unix time. */
   readonly now: number;
+  hasRecords(): Promise<boolean>;
   /**
    * The state that a running notary holds in memory. It is preferred to the folder's files, because a failure cannot
    * be saved to a full disk.
@@ -45,15 +48,16 @@ export const backupChecks: Checks<BackupSubject> = {
     const { failure } = running?.backupState ?? readBackupState(folder);
     if (failure !== undefined && secondsOf(failure.time) >= (snapshotTime ?? 0))
       return { code: "backup-failed", time: failure.time, problem: failure.message };
+
+    const lapse = findLapse(subject, snapshotTime);
+    if (lapse !== undefined && (await needsBackup(subject))) return { ...lapse, code: "backup-needed" };
     if (snapshotTime === undefined) return { code: "backup-missing" };
 
     const omissions = await readOmissions(folder);
     const notedTime = Math.max(snapshotTime, secondsOf(omissions.completeUntil ?? "") || 0);
     const progress = checkProgress(subject, notedTime);
     if (progress.code !== "backup-recent") return progress;
-
-    const maxAgeSeconds = Math.max(daySeconds, running?.backupPlan?.intervalSeconds ?? 0) + 7200;
-    if (now - snapshotTime > maxAgeSeconds) return { code: "backup-old", time: toIsoTime(snapshotTime) };
+    if (isOld(subject, snapshotTime)) return { code: "backup-old", time: toIsoTime(snapshotTime) };
 
     const lockWarning = findLockWarning(readLockState(folder), now * 1000);
     const count = running?.incrementState?.pendingCount ?? omissions.pendingCount;
@@ -84,6 +88,35 @@ export const backupChecks: Checks<BackupSubject> = {
     return { code: now - secondsOf(time) > 366 * daySeconds ? "restore-old" : "restore-tried", time };
   },
 };
+
+/** Why the backup does not work, or undefined if it does. It works if it is recent, and is not stuck on an error. */
+function findLapse(subject: BackupSubject, snapshotTime: number | undefined): Omit<CheckResult, "code"> | undefined {
+  if (snapshotTime === undefined) return {};
+
+  const { lagSeconds = Number.POSITIVE_INFINITY, problem } = subject.running?.incrementState ?? {};
+  const time = toIsoTime(snapshotTime);
+  if (problem !== undefined && lagSeconds > maxLagSeconds) return { time, problem };
+  return isOld(subject, snapshotTime) ? { time } : undefined;
+}
+
+function isOld({ folder: { folder }, now, running }: BackupSubject, snapshotTime: number): boolean {
+  const intervalSeconds =
+    running?.backupPlan?.intervalSeconds ?? (Number(loadSettings(folder)?.readValue("backupEvery")) || 0) * 3600;
+  return now - snapshotTime > Math.max(daySeconds, intervalSeconds) + 7200;
+}
+
+/**
+ * A server needs a backup from its first record on, unless its settings decline one. A trial needs none: it is a
+ * rehearsal, or it lacks the settings file that `attestry init` writes.
+ */
+async function needsBackup({ folder: { folder }, running, hasRecords }: BackupSubject): Promise<boolean> {
+  const settings = loadSettings(folder);
+  if (settings === undefined || isRehearsalFolder(folder)) return false;
+
+  const location = running?.backupPlan?.location ?? settings.readValue("backupTo");
+  const isDeclined = location === undefined && settings.readValue("backupEvery") === "off";
+  return !isDeclined && (await hasRecords());
+}
 
 /**
  * How far the backup reaches. Increments pass only once one has succeeded since the start, and until one fails.

@@ -1,4 +1,6 @@
 import assert from "node:assert/strict";
+import { writeFileSync } from "node:fs";
+import { join } from "node:path";
 import { test } from "node:test";
 import { temporaryFolder } from "../../../../files/test-kit/folder.ts";
 import { readDeliveryRecord } from "../../../../notary/src/access/notices/delivery-record.ts";
@@ -21,7 +23,7 @@ test("the check shows how far behind the backup is, and warns after a minute", a
       backupPlan: { location: "backup", intervalSeconds: 3600 },
       auditIntervalSeconds: undefined,
     };
-    const subject = { folder, now: Date.parse("2026-03-02T10:30:00Z") / 1000, running };
+    const subject = { folder, now: Date.parse("2026-03-02T10:30:00Z") / 1000, running, hasRecords: async () => true };
     const [item] = await runChecks({ backup: folderChecks.backup ?? assert.fail() }, subject);
     return item;
   }
@@ -45,4 +47,10 @@ test("the check shows how far behind the backup is, and warns after a minute", a
   assert.partialDeepStrictEqual(await check({ lagSeconds: 10, pendingCount: 2 }), copying);
   await saveLockState(folder.folder, { state: "partial" });
   assert.partialDeepStrictEqual(await check({ lagSeconds: 10, pendingCount: 2 }), copying);
+
+  writeFileSync(join(folder.folder, "settings.yaml"), "backupTo: backup\n");
+  assert.equal((await check({ lagSeconds: 15, problem: "The disk is full." }))?.result, "warn");
+  assert.equal((await check({ lagSeconds: 61, problem: "The disk is full." }))?.result, "fail");
+  await saveBackupTime(folder.folder, "2026-02-02T10:00:00Z");
+  assert.equal((await check({}))?.result, "fail", "a backup that has stopped");
 });

@@ -13,6 +13,7 @@ import { describeAlarm, hintOfAlarm, readAlarms } from "../alarms/saved-alarms.t
 import { readAuditReport } from "../audit/audit-report.ts";
 import { runChecks, toCheckItem } from "../checks/finding.ts";
 import { folderChecks } from "../checks/folder-checks.ts";
+import { hasRecords } from "../checks/has-records.ts";
 import { statusChecks } from "../checks/status-checks.ts";
 import { storageChecks } from "../checks/storage-checks.ts";
 import type { Diagnosis } from "./diagnosis.ts";
@@ -53,7 +54,8 @@ export async function diagnose({
       `${data} is not a notary's data folder, or this user cannot read it. Name it with --data.`,
     );
   const { origin, diagnoses } = await diagnoseStorage(folder, database);
-  diagnoses.push(...(await runChecks(folderChecks, { folder, now: Date.now() / 1000 })), ...listRepairs(folder));
+  const subject = { folder, now: Date.now() / 1000, hasRecords: () => hasStoredRecords(folder, database) };
+  diagnoses.push(...(await runChecks(folderChecks, subject)), ...listRepairs(folder));
   return diagnoseRunningNotary(url, timeoutMs, diagnoses, origin === undefined ? undefined : { origin, folder });
 }
 
@@ -76,6 +78,11 @@ async function diagnoseStorage(
   } catch (error) {
     return { diagnoses: [toCheckItem("log", { code: "log-unreadable", problem: (error as Error).message })] };
   }
+}
+
+async function hasStoredRecords(folder: DataFolder, database: string | undefined): Promise<boolean> {
+  const storage = await openStorage(folder, database);
+  return hasRecords(storage).finally(() => storage.close());
 }
 
 const maxListedRepairs = 10;

@@ -11,7 +11,7 @@ export type StorageCode =
   | `settings-${"valid" | "invalid" | "seal"}`
   | `disk-${"free" | "low" | "full" | "shared" | "held"}`
   | "rotation-due"
-  | `backup-${"recent" | "missing" | "old" | "behind" | "lagging" | "copying" | "skipped" | "failed"}`
+  | `backup-${"recent" | "missing" | "needed" | "old" | "behind" | "lagging" | "copying" | "skipped" | "failed"}`
   | `backup-${"on-own-disk" | "repaired"}`
   | `restore-${"tried" | "untried" | "old" | "failed"}`
   | `audit-${"passed" | "missing" | "old" | "failed" | "stopped"}`
@@ -123,6 +123,12 @@ export const storageCodes: Readonly<Record<StorageCode, CodeDefinition>> = {
     ],
     afterNextJob,
   ),
+  "backup-needed": fail("records have no working backup", ({ time, problem }) => [
+    ["This server has records, and no working backup.", time && `The last snapshot is from ${time}.`, problem]
+      .filter(Boolean)
+      .join(" "),
+    `${backupsAdvice} To try now, choose "Back up now" at /admin. If other tools back up this server, set "backupEvery: off", and no backupTo.`,
+  ]),
   "backup-old": warn("the last backup is old", ({ time }) => [`The last backup is from ${time}.`, backupsAdvice], {
     runsBeforeNotice: 7,
   }),
