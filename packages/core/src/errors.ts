@@ -346,7 +346,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     status: 500,
     retry: false,
     exit: 1,
-    meaning: "The stored log is inconsistent. Run attestry audit, then restore a backup.",
+    meaning: "Stored data is damaged. Run attestry audit, then attestry repair.",
   },
   FATAL_CLOCK: {
     status: 500,

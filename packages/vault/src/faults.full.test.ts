@@ -243,7 +243,7 @@ test("a damaged object is never read as valid content", async (t) => {
   };
   serve((segment, index) => (index === 1 ? undefined : segment));
   await assert.rejects(collect((await vault.read(id, access)).content), (error: Error & { data?: object }) => {
-    assert.deepEqual(error.data, { objectId: id, segment: 1 });
+    assert.partialDeepStrictEqual(error.data, { objectId: id, segment: 1 });
     return isAttestryError(error) && error.code === "FATAL_CORRUPT";
   });
   const given: Uint8Array[] = [];

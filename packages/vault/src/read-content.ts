@@ -5,6 +5,7 @@
 
 import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { createDamagedFileError } from "@attestry/core/internal/damaged-file";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { checkActor } from "./custody-event-logger.ts";
 import { type SegmentSlice, segmentsOfRange } from "./format/segment-geometry.ts";
@@ -20,7 +21,9 @@ const maxRecentReads = 10_000;
 /** How many of an object's newest events are searched for an access that another notary has recorded. */
 const maxSearchedEvents = 32;
 
-export function createContentReader(deps: VaultDeps): Pick<Vault, "read" | "export" | "readWithoutLogging"> {
+export function createContentReader(
+  deps: VaultDeps,
+): Pick<Vault, "read" | "export" | "readWithoutLogging" | "isDamaged"> {
   const { eventLogger, lookup, clock } = deps;
   const recentReads = new Map<string, { readonly readAt: number; readonly loggedEvent: Promise<unknown> }>();
 
@@ -67,6 +70,8 @@ export function createContentReader(deps: VaultDeps): Pick<Vault, "read" | "expo
   }
 
   return {
+    isDamaged: deps.reader.isDamaged,
+
     async *readWithoutLogging(id, start, end) {
       const object = await lookup.findLatest(id);
       checkNotErased(object);
@@ -113,7 +118,7 @@ async function* withHashChecked(
     hash.update(chunk);
     previousChunk = chunk;
   }
-  if (!hash.digest().equals(contentHash)) throw reader.reportMismatch(id);
+  if (!hash.digest().equals(contentHash)) throw reader.reportMismatch(id, "content");
   if (previousChunk !== undefined) yield previousChunk;
 }
 
@@ -141,19 +146,25 @@ async function* readContent(
     const ciphertext = await segment;
     next = fetchSegment(slices.next().value ?? undefined);
     if (ciphertext === undefined) throw await missingSegmentError(reader, id, slice.index);
+    let plaintext: Uint8Array;
     try {
-      yield stream.decryptSegment(slice.index, ciphertext, slice.index === segments - 1).subarray(slice.from, slice.to);
+      plaintext = stream.decryptSegment(slice.index, ciphertext, slice.index === segments - 1);
     } catch (error) {
       if (!isAttestryError(error)) throw error;
-      throw new AttestryError(error.code, error.message, { data: { ...error.data, objectId: id } });
+      throw reportDamage(reader, id, slice.index);
     }
+    yield plaintext.subarray(slice.from, slice.to);
   }
+}
+
+/** Raises an alarm too: once an answer has begun, its reader learns the reason only by asking again. */
+function reportDamage(reader: ObjectReader, id: string, segment: number): AttestryError {
+  reader.reportMismatch(id, "content");
+  return createDamagedFileError(id, { segment });
 }
 
 async function missingSegmentError(reader: ObjectReader, id: string, segment: number): Promise<AttestryError> {
   const object = await reader.readObject(id);
   if (object?.state === "erased") return new AttestryError("POLICY_ERASED");
-  return new AttestryError("FATAL_CORRUPT", `Segment ${segment} of the object is missing.`, {
-    data: { objectId: id, segment },
-  });
+  return reportDamage(reader, id, segment);
 }

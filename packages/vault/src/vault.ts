@@ -305,6 +305,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   ): Promise<void>;
   /** Reads the bytes from `start` to before `end` without a record. Only for a package, which `logDisclosure` records. */
   readWithoutLogging(id: string, start: number, end: number): AsyncIterable<Uint8Array>;
+  /** Whether a read has found the content damaged, since the last repair or clean audit. */
+  isDamaged(id: string): boolean;
 
   /** Places a legal hold on the object's whole exhibit, with an order's name; safe to repeat. */
   hold(ref: string, order: string, actor: Actor): Promise<VaultObject>;

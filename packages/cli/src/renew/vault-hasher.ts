@@ -1,6 +1,7 @@
 /** Computes new hashes of the files in a notary's vault. The vault records each read as a custody event. */
-import { AttestryError, encodeHex, parseStatement } from "@attestry/core";
+import { encodeHex, parseStatement } from "@attestry/core";
 import { type VaultClient, withinRate } from "@attestry/core/client";
+import { createDamagedFileError } from "@attestry/core/internal/damaged-file";
 import type { RenewalHash } from "@attestry/core/renewal";
 import { rehash } from "./rehash.ts";
 
@@ -28,9 +29,6 @@ export async function createVaultHasher(
       hash,
     );
     if (encodeHex(sha256Digest) === signedHash) return renewalDigest;
-    throw new AttestryError(
-      "FATAL_CORRUPT",
-      `The stored record ${id} differs from what was signed. Run attestry audit.`,
-    );
+    throw createDamagedFileError(id);
   };
 }

@@ -493,6 +493,7 @@ export const membersOfVaultObject = (): v.ObjectEntries => ({
   holds: v.array(v.string()),
   caseHolds: v.optional(v.array(v.string())),
   erasedAt: v.optional(v.string()),
+  isDamaged: v.optional(v.boolean()),
   parts: v.optional(v.array(v.object({
     id: v.string(),
     subject: v.string(),

@@ -2785,6 +2785,8 @@ export interface VaultObject {
   readonly caseHolds?: readonly string[];
   /** ISO 8601 */
   readonly erasedAt?: string;
+  /** A read has found the content damaged. It needs `attestry repair`. */
+  readonly isDamaged?: boolean;
   /** The other objects of its exhibit. Holds, classes, cases and erasure cover them all */
   readonly parts?: readonly {
     /** An id of 26 letters and digits */

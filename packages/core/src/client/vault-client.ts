@@ -18,6 +18,7 @@ import type {
   VaultKeys,
   VaultObject,
 } from "./api-types.ts";
+import { createDamagedFileError } from "./damaged-file.ts";
 import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
 import { checkAgreement, getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
 import { type RedactionRequest, readRedactionProgress } from "./read-redaction-progress.ts";
@@ -192,6 +193,19 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     streamBody(
       await sendStreaming({ path, method: "POST", body: JSON.stringify(body), contentType: "application/json" }),
     );
+
+  /** The server stops at the first damaged segment, which looks like a lost connection until the server is asked. */
+  async function* withDamageNamed(ref: string, content: AsyncIterable<Uint8Array>): AsyncGenerator<Uint8Array> {
+    try {
+      yield* content;
+    } catch (error) {
+      const object = await getJson<VaultObject>(send, objectPath(ref), membersOfVaultObject()).catch(
+        fallbackIf(isAttestryError, undefined),
+      );
+      throw object?.isDamaged ? createDamagedFileError(object.id) : error;
+    }
+  }
+
   return {
     async beginUpload({ size, contentType, recordClass }): Promise<string> {
       const metadata = encodeMetadata({ contentType, recordClass });
@@ -268,12 +282,14 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       checkAgreement(`the stored file ${ref}`, { file: [object.id, object.hash].includes(ref.toLowerCase()) });
       return object;
     },
-    read: async (ref, purpose) =>
-      withHashCheck(
-        ref,
-        streamBody(await sendStreaming({ path: objectPath(ref, `/content?${new URLSearchParams({ purpose })}`) })),
-      ),
-    export: async (ref, purpose) => withHashCheck(ref, await postForStream(objectPath(ref, "/export"), { purpose })),
+    async read(ref, purpose) {
+      const response = await sendStreaming({ path: objectPath(ref, `/content?${new URLSearchParams({ purpose })}`) });
+      return withHashCheck(ref, withDamageNamed(ref, streamBody(response)));
+    },
+    async export(ref, purpose) {
+      const content = await postForStream(objectPath(ref, "/export"), { purpose });
+      return withHashCheck(ref, withDamageNamed(ref, content));
+    },
     redact: async (ref, order) =>
       readRedactionProgress(
         await postForStream(objectPath(ref, "/redactions"), { purpose: order.purpose, recipe: order.recipe }),

@@ -237,6 +237,7 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
       ...(object.state === "whole" && { holds, ...(isRetained && { recordClass, retainUntil }) }),
     }),
     ...(object.state === "whole" && caseHolds && { caseHolds }),
+    ...(object.state === "whole" && vault.isDamaged(object.id) && { isDamaged: true }),
     ...nameOf(object.subject),
     ...(paper && { paper: { records, ...(isWithheld && { isWithheld }) } }),
     ...(!isMain && (await isVisible(mainObject.id)) && { partOf: mainObject.id }),

@@ -82,6 +82,9 @@ export const objectSchema = defineResource(
       }),
     ),
     erasedAt: Type.Optional(timeSchema),
+    isDamaged: Type.Optional(
+      Type.Boolean({ description: "A read has found the content damaged. It needs `attestry repair`." }),
+    ),
     parts: Type.Optional(
       Type.Array(
         Type.Object({

@@ -47,7 +47,9 @@ export interface ObjectReader extends Pick<DerivedVaultState, "mayBePending"> {
   /** Whether the ciphertext under that id belongs to an object that is not erased. */
   isCiphertextInUse(storageId: string): Promise<boolean>;
   /** Reports an object whose stored data does not match the log, and returns the error to refuse it with. */
-  reportMismatch(id: string, kind?: "label" | "upload"): AttestryError;
+  reportMismatch(id: string, kind?: "content" | "label" | "upload"): AttestryError;
+  /** As `Vault.isDamaged`. */
+  isDamaged(id: string): boolean;
 }
 
 export interface ObjectReaderDeps {
@@ -81,6 +83,7 @@ export function createObjectReader({ catalogue, issuer }: ObjectReaderDeps): Obj
     histories,
     readObject,
     reportMismatch,
+    isDamaged: (id) => issuer.notaryState.log.mismatches.has({ part: "vault", kind: "content", id }),
     async suggestOldest() {
       const [row] = await catalogue.scanEvents(-1, 1);
       return row && { id: row.objectId, storedIndex: row.entryIndex };

@@ -98,7 +98,7 @@ test("a package", async (t) => {
       const swap: typeof readWithoutLogging = (id, ...range) =>
         readWithoutLogging(id === damaged.id ? report.id : id, ...range);
       const read = t.mock.method(vault, "readWithoutLogging", swap);
-      await assert.rejects(examineAll(video), { code: "FATAL_CORRUPT", data: { objectId: damaged.id } });
+      await assert.rejects(examineAll(video), { code: "FATAL_CORRUPT", message: new RegExp(damaged.id) });
       read.mock.restore();
     }
   });

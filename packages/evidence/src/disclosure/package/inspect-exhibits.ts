@@ -6,6 +6,7 @@ import { createHash } from "node:crypto";
 import { buffer } from "node:stream/consumers";
 import { crc32 } from "node:zlib";
 import { AttestryError, equalBytes, maxProofFileLength, type ProofFile, parseProofFile } from "@attestry/core";
+import { createDamagedFileError } from "@attestry/core/internal/damaged-file";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { mergeProofs } from "@attestry/core/internal/merge-proofs";
 import { isOriginalWithdrawn } from "@attestry/notary/internal/notary";
@@ -87,7 +88,7 @@ export async function inspectExhibits(
       progress.read += part.length;
     }
     if (hash.digest().equals(contentHash)) return checksum;
-    throw new AttestryError("FATAL_CORRUPT", "An exhibit is not what was registered.", { data: { objectId: id } });
+    throw createDamagedFileError(id);
   }
 
   /** The log's newest proof, with what only a stored one has: a recording's segments, or a redacted copy's source. */

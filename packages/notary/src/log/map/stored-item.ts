@@ -46,6 +46,7 @@ export const itemWordings: ReadonlyMap<string, ItemWording> = new Map<string, It
   ["hidden", ["other", undefined, "an item"]],
 
   ["object", ["object", "the stored record {id}"]],
+  ["content", ["object", "the file {id}"]],
   ["label", ["object", "the label {id}"]],
   ["custody", ["object", 'the custody events of "{id}"']],
   ["upload", ["upload", "the upload {id}"]],

@@ -44,3 +44,8 @@ export function describeKind(object: VaultObject, { storedFile: { kinds } }: Vau
   const mediaType = baseMediaTypeOf(object);
   return kinds[kindsByMediaType.find(([pattern]) => pattern.test(mediaType))?.[1] ?? "other"];
 }
+
+/** The page's messages by error code, for a request that reads this object's content. */
+export function errorWordsOf(object: NamedObject, words: VaultWords): Pick<VaultWords, "errors"> {
+  return { errors: { ...words.errors, FATAL_CORRUPT: words.damaged(recordName(object, words)) } };
+}

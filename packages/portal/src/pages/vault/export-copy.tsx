@@ -5,6 +5,7 @@
  * and would need the CSRF token in a URL or form.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
+import { hasCode } from "@attestry/core/internal/fallback";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
@@ -19,6 +20,7 @@ import { type Shell, useShell } from "../../shell.ts";
 import { workingCopy as en } from "../../words/en/working-copy.ts";
 import { workingCopy as es } from "../../words/es/working-copy.ts";
 import { preparePackage } from "./clip-package.tsx";
+import { errorWordsOf } from "./describe-object.ts";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
 import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
@@ -130,7 +132,8 @@ function RefusalAlert({
 }: Pick<ExportCopyProps, "context" | "object"> & { readonly error: AttestryError }): VNode {
   const { unseen } = { en, es }[useShell().language];
   const unseenWords = { errors: { [error.code]: unseen(object.privateName ?? object.subject) } };
-  return <FailureAlert words={error.data["fault"] === "unseen" ? unseenWords : context.words} error={error} />;
+  const words = error.data["fault"] === "unseen" ? unseenWords : errorWordsOf(object, context.words);
+  return <FailureAlert words={words} error={error} />;
 }
 
 function ErrorAlert({ text, command }: { readonly text: string; readonly command?: string }): VNode {
@@ -167,12 +170,13 @@ async function downloadCopy({
   const { vault } = context;
   const content = await (mode === "download" ? vault.read(object.id, purpose) : vault.export(object.id, purpose));
   onAccessed();
-  // harmless: reported
   const blob = await readToBlob(content, signal, (bytes) => onStage({ name: "receiving", bytes })).catch(
-    () => undefined,
+    (error: unknown) => {
+      if (hasCode("FATAL_CORRUPT")(error)) throw error;
+      return undefined;
+    },
   );
   signal.throwIfAborted();
-  // The notary stops at the first damaged part, which looks like a lost connection.
   if (blob === undefined) return "broken off";
   const hash = await hashFile(blob, { signal, onBytes: (bytes) => onStage({ name: "checking", bytes }) });
   if (hash !== object.hash) return "bad";

@@ -555,14 +555,11 @@ test("an unreachable notary, an ended session and damaged content have their own
   const stored = globSync(`**/${id}`, { cwd: server.data })[0] ?? assert.fail("it is not on the disk");
   const ciphertext = readFileSync(join(server.data, stored));
   // Damage in the third segment is detected after sending has begun; damage in the second, before.
-  for (const [at, message] of [
-    [2_500_000, "The copy is incomplete. Nothing was saved."],
-    [1_500_000, "The stored data is damaged."],
-  ] as const) {
+  for (const at of [2_500_000, 1_500_000]) {
     ciphertext[at] = (ciphertext[at] ?? 0) ^ 1;
     writeFileSync(join(server.data, stored), ciphertext);
     await page.getByRole("button", { name: "Export a copy" }).click();
-    await page.getByText(message).waitFor();
+    await page.getByText("Radio 3 is damaged. Ask the IT staff to repair it from the backup.").waitFor();
   }
   await checkAccessibility(page);
   const cookies = await page.context().cookies();

@@ -249,8 +249,7 @@ export const words = {
     cancelled: "Canceled. The audit trail shows that an export was started.",
     verified: "The copy is complete and matches the fingerprint.",
     hashMismatch: "The received copy does not match the fingerprint. Nothing was saved. Tell the agency’s IT staff.",
-    incomplete:
-      "The copy is incomplete. Nothing was saved. If it happens again, ask for an audit: the stored data may be damaged.",
+    incomplete: "The copy is incomplete. Nothing was saved. Check the connection, and try again.",
     tooLarge: "This browser has no room for a copy of this size. Use the command",
     saveAgain: "Save it again",
     noPicture:
@@ -442,6 +441,7 @@ export const words = {
       cancel: "Keep it",
     },
   },
+  damaged: (name: string): string => `${name} is damaged. Ask the IT staff to repair it from the backup.`,
   errors: {
     POLICY_FORBIDDEN: "Your account may not do this.",
     POLICY_RETAINED:

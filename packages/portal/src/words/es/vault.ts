@@ -252,8 +252,7 @@ export const words: typeof en = {
     verified: "La copia está completa y es exactamente aquello de lo que se tomó la huella.",
     hashMismatch:
       "Lo que llegó no es aquello de lo que se tomó la huella. No se guardó nada. Avise a quien opera el sistema.",
-    incomplete:
-      "La copia se cortó antes del final. No se guardó nada. Si vuelve a ocurrir, pida una auditoría: lo guardado puede estar dañado.",
+    incomplete: "La copia se cortó antes del final. No se guardó nada. Revise la conexión e inténtelo de nuevo.",
     tooLarge: "Este navegador no tiene espacio para una copia de este tamaño. Use el comando",
     saveAgain: "Guardarla otra vez",
     noPicture: "Este navegador solo reproduce su sonido. Si tiene imagen, expórtelo para verlo con otro programa.",
@@ -447,6 +446,8 @@ export const words: typeof en = {
       cancel: "Conservarlo",
     },
   },
+  damaged: (name) =>
+    `El archivo ${name} está dañado. Pida al personal de informática que lo repare con la copia de seguridad.`,
   errors: {
     POLICY_FORBIDDEN: "Su cuenta no puede hacer esto.",
     POLICY_RETAINED:

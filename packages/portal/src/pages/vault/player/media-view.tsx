@@ -10,7 +10,7 @@ import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { useRemote } from "../../../use-remote.ts";
-import { recordName } from "../describe-object.ts";
+import { errorWordsOf, recordName } from "../describe-object.ts";
 import { contentUrlOf } from "../download-content.ts";
 import type { AccessProps, VaultContext } from "../vault-context.ts";
 import { RecordingPlayer } from "./recording-player.tsx";
@@ -40,7 +40,7 @@ export function MediaView(props: MediaViewProps): VNode {
   const choice = media && source === "copy" ? (chosenTracks ?? defaultChoiceOf(media)) : undefined;
   const copyState = useWorkingCopy(client, choice, purpose);
   const { copy } = copyState;
-  if (error !== undefined) return <FailureAlert words={context.words} error={error} />;
+  if (error !== undefined) return <FailureAlert words={errorWordsOf(object, context.words)} error={error} />;
   if (media === undefined && problem === undefined) return <p role="status">{context.words.loading}</p>;
 
   const fail = async (knownError?: AttestryError): Promise<void> => {
@@ -101,8 +101,9 @@ function playsFaithfully({ playsInBrowsers, tracks }: MediaDescription, subject:
 /** Asks the notary why playback failed, since the browser's player reports only that it did. */
 async function fetchFailureReason({ vault }: VaultContext, id: string): Promise<AttestryError | undefined> {
   try {
-    const { state } = await vault.object(id);
-    return state === "erased" ? new AttestryError("POLICY_ERASED") : undefined;
+    const { state, isDamaged } = await vault.object(id);
+    if (state === "erased") return new AttestryError("POLICY_ERASED");
+    return isDamaged ? new AttestryError("FATAL_CORRUPT") : undefined;
   } catch (error) {
     return isAttestryError(error) ? error : undefined;
   }
