@@ -29,6 +29,7 @@ import { readLedgerConditions } from "./ledger/ledger-health.ts";
 import { createRegisterLedgers } from "./ledger/register-ledgers.ts";
 import { createNumberGaps } from "./numbers/number-gaps.ts";
 import { createRegisterPapers, type RegisterPaperDeps } from "./papers/register-papers.ts";
+import { checkAbsence } from "./records/check-absence.ts";
 import { createExpiryTask } from "./records/extracts/revoke-expired.ts";
 import { createErasureFinisher } from "./records/finish-erasures.ts";
 import { findEntryStaleReason, findRecordStaleReason } from "./records/ledger-staleness.ts";
@@ -281,6 +282,10 @@ export async function openRegisters({
   const listPublicNumberRegisters = (): string[] =>
     ruleBook.registers.filter((name) => [ruleBook.current(name), ...ruleBook.history(name)].every(hasPublicNumbers));
   notary.nameRegisters(() => ruleBook.refresh().then(listPublicNumberRegisters));
+  // A status proof says nothing about the other registers, in which a refusal would reveal that the record exists.
+  notary.setAbsenceCheck(async (name) => {
+    if (listPublicNumberRegisters().includes(name.register)) await checkAbsence(context, name);
+  });
   notary.askLedgers({
     checkEntry: (statement) => findEntryStaleReason(context, statement),
     // The ledger is asked only about registers whose record numbers appear in the log. In other registers, a warning

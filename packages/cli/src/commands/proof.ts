@@ -99,10 +99,13 @@ export function configure(command: Command): void {
     .command("absence")
     .description("Proves that a register has no record of that number, or checks such a proof without a network.")
     .argument("<register>", "the register's name")
-    .argument("<record>", "the number, exactly as the register would write it")
+    .argument("<record>", "the number; the server also looks for other spellings, such as P-0042 for P-42")
     .option("--out <file>", "save the proof")
     .addOption(
-      new Option("--proof <file>", "check this saved proof, without contacting a server").conflicts(["out", "server"]),
+      new Option(
+        "--proof <file>",
+        "check this saved proof, without a server; it covers only the exact spelling",
+      ).conflicts(["out", "server"]),
     )
     .option("--trust <file>", "trust file (default: the pinned keys of known logs)")
     .option("--server <url>", serverHelp)

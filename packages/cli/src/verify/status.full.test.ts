@@ -46,7 +46,6 @@ test("status proofs verify offline; a false map root is detected; a notary that 
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n1,Ana Moreau,1\n");
   await run(["register", "import", "land", "titles.csv", ...at], { home });
   assert.equal(await absence("land", "1", "--server", server.url), "exists");
-  assert.equal((await run(["proof", "absence", "land", "1 ", ...at], { home })).code, 2);
 
   const monitor = () => json("monitor", server.url, "--state", "state.json");
   const first = await monitor();

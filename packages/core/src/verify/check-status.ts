@@ -135,7 +135,7 @@ export async function checkRecordStatus(
       );
     return toFinding(
       lastEntry === undefined
-        ? `There was no ${recordText}`
+        ? `The register ${register} had no record with exactly the number "${record}"`
         : `Entry ${lastEntry} was the last change to the ${recordText}`,
     );
   });

@@ -12,7 +12,14 @@ import {
   equalBytes,
   parseNote,
 } from "@attestry/core";
-import { encodeStatusProof, keysOfEntry, keysOfRecord, mapRootKind, type RecordName } from "@attestry/core/map";
+import {
+  encodeStatusProof,
+  keysOfEntry,
+  keysOfRecord,
+  mapRootKind,
+  type RecordName,
+  type StatusProof,
+} from "@attestry/core/map";
 import type { FoundEntry } from "../find-entries.ts";
 import type { Freshness } from "../freshness.ts";
 import type { HeadSigner } from "../head-signer.ts";
@@ -24,7 +31,7 @@ import type { ProvedEntries } from "../proved-entries.ts";
 import type { MapRoots, RegisteredRoot } from "./map-roots.ts";
 
 /**
- * Both methods register the map's root in the log if no recent root can be reused, so they can throw the errors of
+ * Both kinds of proof register the map's root in the log if no recent root can be reused, so they can throw the errors of
  * `Notary.register`. They throw UNAVAILABLE_LOG when the notary is behind.
  */
 export interface StatusProofs {
@@ -33,8 +40,13 @@ export interface StatusProofs {
    * @throws NOT_FOUND, POLICY_ISSUER_REVOKED
    */
   statusProof(index: number, maxAgeSeconds: number): Promise<Uint8Array>;
-  /** Lists the steps of a record, and so proves which is the newest, or that there is no such record. */
+  /**
+   * Lists the steps of a record, and so proves which is the newest, or that there is no such record.
+   * @throws as the absence check
+   */
   recordStatusProof(name: RecordName, maxAgeSeconds: number): Promise<Uint8Array>;
+  /** Sets the check that throws if a proof that there is no such record would mislead. Default: none. */
+  setAbsenceCheck(check: (name: RecordName) => Promise<void>): void;
 }
 
 export interface StatusProofsOptions {
@@ -50,6 +62,7 @@ export interface StatusProofsOptions {
 export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
   const { roots, entries, logState, reader, freshness, signer, issuers } = options;
   const readChain = createChainReader(issuers, logState.mismatches);
+  let checkAbsence = async (_name: RecordName): Promise<void> => {};
 
   function refuseIfBehind(reason: string | undefined): void {
     if (reason !== undefined) throw new AttestryError("UNAVAILABLE_LOG", `${reason} It cannot tell what is current.`);
@@ -91,7 +104,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
     keysOf: (root: RegisteredRoot) => Uint8Array[],
     maxAgeSeconds: number,
     index?: number,
-  ): Promise<Uint8Array> {
+  ): Promise<StatusProof> {
     // A recent root is reused only if it includes every relevant entry that the notary has now.
     const isUsable = async (root: RegisteredRoot): Promise<boolean> =>
       (index ?? -1) < root.index &&
@@ -101,7 +114,7 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
       answers: keysOf(root).map((key) => ({ value: root.map.get(key), path: root.map.prove(key) })),
     }));
     const entry = index === undefined ? undefined : { index, path: await reader.inclusionPath(index, root.head.size) };
-    return encodeStatusProof({ root: await encodeRoot(root), entry, answers });
+    return { root: await encodeRoot(root), entry, answers };
   }
 
   return {
@@ -114,11 +127,17 @@ export function createStatusProofs(options: StatusProofsOptions): StatusProofs {
         throw new AttestryError("NOT_FOUND", `Entry ${index} states a root of the map, and has no status itself.`);
       await checkIssuer(entry);
       refuseIfBehind(await freshness.ledgerChecks.checkEntry(statement));
-      return prove(() => keysOfEntry(statement), maxAgeSeconds, index);
+      return encodeStatusProof(await prove(() => keysOfEntry(statement), maxAgeSeconds, index));
     },
     async recordStatusProof(name, maxAgeSeconds) {
       refuseIfBehind((await freshness.checkBehind()) ?? (await freshness.ledgerChecks.checkRecord(name)));
-      return prove(({ statement }) => keysOfRecord(statement.mapRoot?.ownKeys ?? [], name), maxAgeSeconds);
+      const proof = await prove(({ statement }) => keysOfRecord(statement.mapRoot?.ownKeys ?? [], name), maxAgeSeconds);
+      // The check comes second, so that it sees every record that the proof's root covers.
+      if (proof.answers.every(({ value }) => value === undefined)) await checkAbsence(name);
+      return encodeStatusProof(proof);
+    },
+    setAbsenceCheck(check) {
+      checkAbsence = check;
     },
   };
 }

@@ -44,7 +44,7 @@ export async function statusProofRoutes(app: FastifyInstance, { notary }: Notary
       operationId: "getRecordStatusProof",
       summary: "A record's status proof",
       description:
-        "Proves which entries are steps of the record with exactly that number; with none, that there is no such record.",
+        "Proves which entries are steps of the record with exactly that number; with none, that there is no such record. 409 if a record has that number in another spelling, such as P-0042 for P-42.",
       querystring: Type.Object(
         { register: nameSchema, record: nameSchema, maxAge: maxAgeSchema },
         { additionalProperties: false },

@@ -5,7 +5,7 @@
 import type { KeyRange } from "./segment-list.ts";
 
 /** Words that differ only after this many characters are one word in the index. */
-const maxWordLength = 48;
+export const maxWordLength = 48;
 
 /**
  * - `number`: a record's or parcel's, as from `compact`; `key`: a party with a key; `name`: one of `nameKeysOf` a party
