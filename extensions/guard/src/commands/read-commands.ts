@@ -92,7 +92,9 @@ export function configureProve(parent: Command): void {
     output.printJson({ file: out, ...row });
     const columnNames = Object.keys(row.values).join(", ");
     output.line(
-      sanitize(`${out} shows ${columnNames} as of scan ${row.scan}. Check it: attestry verify ${quotePath(out)}`),
+      sanitize(
+        `${out} shows ${columnNames} as of scan ${row.scan}. Check it: attestry verify ${quotePath(out)} --genuine`,
+      ),
     );
     return 0;
   });
