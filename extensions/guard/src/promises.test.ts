@@ -38,7 +38,7 @@ function defineTampering(
   description: string,
   table: "deeds" | "payments",
   act: (agency: Agency, row: Row) => (() => void) | undefined,
-  isTarget: (agency: Agency, row: Row) => boolean = () => true,
+  { isTarget = () => true, column }: { isTarget?: (agency: Agency, row: Row) => boolean; column?: string } = {},
 ) {
   return defineEvent(2, victims, (agency: Agency, choices) => {
     const rows = choose(
@@ -49,7 +49,7 @@ function defineTampering(
 
     const undos = rows.flatMap((row) => act(agency, row) ?? []);
     const undo = () => undos.map((undoOne) => undoOne());
-    agency.incident = { table, keys: rows.map(idOf), ...(undos.length > 0 && { undo }) };
+    agency.incident = { table, keys: rows.map(idOf), column, ...(undos.length > 0 && { undo }) };
     return `${description} (${rows.length})`;
   });
 }
@@ -63,8 +63,10 @@ function forge(agency: Agency, row: Row, column: string, value = `forged ${nextN
 const hasImage = (agency: Agency, deed: Row): boolean => agency.images.has(imageOf(deed));
 
 const tamperings = [
-  defineTampering("forge an owner", "deeds", (agency, deed) => forge(agency, deed, "owner")),
-  defineTampering("forge an amount", "payments", (agency, payment) => forge(agency, payment, "amount")),
+  defineTampering("forge an owner", "deeds", (agency, deed) => forge(agency, deed, "owner"), { column: "owner" }),
+  defineTampering("forge an amount", "payments", (agency, payment) => forge(agency, payment, "amount"), {
+    column: "amount",
+  }),
   defineTampering("delete a deed", "deeds", ({ tables }, deed) => void tables.deeds.delete(idOf(deed))),
   defineTampering("delete a payment", "payments", ({ tables }, row) => void tables.payments.delete(idOf(row))),
   defineTampering("insert a deed again, under a new id and owner", "deeds", (agency, deed) => {
@@ -79,7 +81,7 @@ const tamperings = [
       writeImage(agency, imageOf(deed), `forged ${nextNumber(agency)}`);
       return () => writeImage(agency, imageOf(deed));
     },
-    hasImage,
+    { isTarget: hasImage },
   ),
   defineTampering(
     "point a deed to another image",
@@ -89,7 +91,7 @@ const tamperings = [
       writeImage(agency, name);
       return forge(agency, deed, "image_path", name);
     },
-    hasImage,
+    { isTarget: hasImage },
   ),
   defineTampering(
     "delete an image",
@@ -100,7 +102,7 @@ const tamperings = [
       return undefined;
     },
     // Deleting the last image is the outage `emptied`.
-    (agency, deed) => hasImage(agency, deed) && agency.images.size > 1,
+    { isTarget: (agency, deed) => hasImage(agency, deed) && agency.images.size > 1 },
   ),
 ];
 
@@ -158,14 +160,27 @@ const ordinaryEvents = [
   }),
 ];
 
-/** Promise 1: each incident raises one alarm that names its rows, and nothing else raises any. */
+/**
+ * Promise 1: each incident raises one alarm that names its rows, and nothing else raises any. Default settings allow
+ * a value to change, and the scan then says that no rule covered the change.
+ */
 async function checkAlarms(agency: Agency): Promise<void> {
-  const { incident, outage } = agency;
-  const { code, alarms } = await scanAtNight(agency);
+  const { outage } = agency;
+  const allowed = agency.hasDefaultSettings && agency.incident?.column ? agency.incident : undefined;
+  const incident = allowed ? undefined : agency.incident;
+  const { code, alarms, notices, uncovered } = await scanAtNight(agency);
   const named = alarms.flatMap(({ table, key }: Json) => (key === null ? [] : `${table} ${key}`));
   const expected = incident?.keys.map((key) => `${incident.table} ${key}`) ?? [];
   assert.deepEqual(named.sort(), expected.sort(), "the alarms do not name exactly the rows that were tampered with");
   assert.equal(code, (incident ?? outage) ? 1 : 0, JSON.stringify(alarms));
+  if (allowed !== undefined) {
+    const notice = notices.find(({ reason, table }: Json) => reason === "uncovered" && table === allowed.table);
+    assert.deepEqual(
+      [notice?.columns, uncovered],
+      [[allowed.column], allowed.keys.length],
+      "a forgery passes in silence",
+    );
+  }
 
   agency.openAlarms += code;
   agency.reported = incident ?? agency.reported;
@@ -202,6 +217,7 @@ async function checkPromises(agency: Agency): Promise<void> {
 const agencies: readonly [string, Habits][] = [
   ["a SQLite database", { source: "sqlite", hasLateImages: false }],
   ["a SQLite database whose deeds get their images later", { source: "sqlite", hasLateImages: true }],
+  ["a SQLite database, with default settings,", { source: "sqlite", hasLateImages: true, hasDefaultSettings: true }],
   ["nightly CSV exports", { source: "csv", hasLateImages: true }],
 ];
 

@@ -10,7 +10,7 @@ const columnsByTable = {
   deeds: ["id", "owner", "image_path", "returned_on"],
   /** Only grows. */
   payments: ["id", "amount"],
-  /** Loses rows in ordinary work. */
+  /** Loses rows in ordinary work, unless the guard has default settings. */
   drafts: ["id", "note"],
 } as const;
 
@@ -21,6 +21,8 @@ export interface Habits {
   readonly source: "sqlite" | "csv";
   /** Whether a deed gets its image on the day after it is recorded. */
   readonly hasLateImages: boolean;
+  /** Whether the agency only adds the guard and scans, and sets no rule. It creates the payments afterward. */
+  readonly hasDefaultSettings?: boolean;
 }
 
 export interface Agency extends Habits {
@@ -46,6 +48,8 @@ export interface Agency extends Habits {
 interface Incident {
   readonly table: TableName;
   readonly keys: readonly string[];
+  /** The column, if only its values were forged. */
+  readonly column?: string | undefined;
   /** Absent if putting it back would be ordinary work. */
   readonly undo?: () => void;
 }
@@ -97,7 +101,7 @@ export function workHonestly(agency: Agency, count: number): void {
     addRow(agency, "payments", { amount: nextNumber(agency) });
   }
 
-  drafts.clear();
+  if (!agency.hasDefaultSettings) drafts.clear();
   addRow(agency, "drafts", { note: "to do" });
 }
 
@@ -147,7 +151,7 @@ async function takeOffer(agency: Agency, output: string): Promise<void> {
   await scanAtNight(agency);
 }
 
-/** Follows docs/set-up/guard.md: adds the guard, scans some honest days, and accepts all that it proposes. */
+/** Follows docs/set-up/guard.md: adds the guard, scans some honest days, and may accept all that it proposes. */
 export async function openAgency(parent: string, notaryArgs: readonly string[], habits: Habits): Promise<Agency> {
   const home = mkdtempSync(join(parent, "county-"));
   const name = basename(home).toLowerCase();
@@ -165,19 +169,22 @@ export async function openAgency(parent: string, notaryArgs: readonly string[], 
   };
   for (const folder of ["images", "exports"]) mkdirSync(join(home, folder));
   for (const count of [25, 2]) workHonestly(agency, count);
+  if (habits.hasDefaultSettings) agency.outage = "dropped";
   writeSource(agency);
 
   const rowKeys = Object.keys(tables).flatMap((table) => ["--row-key", `${table}:id`]);
   const source = habits.source === "csv" ? ["csv:exports", ...rowKeys] : ["sqlite:county.db"];
-  await succeed(agency, "guard", "add", name, "--all", "--source", ...source);
+  const allowed = habits.hasDefaultSettings ? [] : ["--allow", "drafts:delete"];
+  await succeed(agency, "guard", "add", name, "--all", "--source", ...source, ...allowed);
   await takeOffer(agency, await succeed(agency, "guard", "scan", name));
 
+  agency.outage = undefined;
   for (const count of [3, 1]) {
     workHonestly(agency, count);
     assert.equal((await scanAtNight(agency)).code, 0);
   }
 
-  await succeed(agency, "guard", "suggest", name, "--accept", "all");
+  if (!habits.hasDefaultSettings) await succeed(agency, "guard", "suggest", name, "--accept", "all");
   await acknowledgeAlarms(agency);
   return agency;
 }

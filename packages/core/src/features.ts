@@ -64,7 +64,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
   guard: {
     status: "preview",
     name: "The guard",
-    reason: "A deletion or forgery raises an alarm only if it breaks a rule that you have set.",
+    reason: "A changed value raises an alarm only if it breaks a rule that you have set.",
     help: ["guard"],
     guides: ["set-up/guard.md"],
   },

@@ -17,7 +17,7 @@ import type { Command } from "commander";
 import { ruleForms, usageError } from "../scanner/guard-settings.ts";
 import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
 import { sourceForms } from "../scanner/sources/open-snapshot.ts";
-import { formatOption, warnOfVault } from "./format-scan.ts";
+import { formatOption, noRulesWarning, warnOfVault } from "./format-scan.ts";
 import { addGuardCommand, createVaultGetter, type GuardOptions, loadIssuer, setGuardAction } from "./guard-options.ts";
 import { drivers } from "./source-drivers.ts";
 
@@ -30,6 +30,9 @@ const flags = {
     "TABLE:COLUMN=FOLDER: guard the file in that folder which the column names; may be repeated",
   ),
   "--rule <rule>": repeated(`TABLE: followed by ${ruleForms} (without a value: not null); may be repeated`),
+  "--allow <change>": repeated(
+    "TABLE:delete or TABLE:replace-files raises no alarm; * stands for every table; may be repeated",
+  ),
   "--row-key <column>": repeated("TABLE:COLUMN identifies a row, in place of the primary key; may be repeated"),
   "--password-file <file>": "file with the database's password (or set PGPASSWORD, MYSQL_PWD or SQLCMDPASSWORD)",
   "--encoding <name>": "of a CSV file that is not Unicode, such as windows-1252",
@@ -47,8 +50,8 @@ type Options = OptionsOf<typeof flags> & GuardOptions;
 const addNotes: readonly string[] = [
   "The name is reserved for the guard's signer, until that signer's key is revoked.",
   "--all includes no views: add each with --table.",
-  "In a table without a key, a changed row shows as removed and added. Name a key with --row-key, which fixed rules " +
-    "and vouchers need too.",
+  "In a table without a key, a changed row shows as removed and added, and so raises an alarm. Name a key with " +
+    "--row-key, which fixed rules and vouchers need too.",
   '--ignore "audit.*" matches a whole table or schema. Key columns are never ignored, and renaming a column to match ' +
     "a pattern does not hide it.",
   "With --file, a column's rules apply to its files too.",
@@ -59,7 +62,9 @@ const addNotes: readonly string[] = [
 export function configureAdd(parent: Command): void {
   const addCommand = addGuardCommand(parent, "add", {
     summary: "name a database and its tables",
-    description: "Checks that the tables can be guarded, and stores the settings. It changes nothing in the source.",
+    description:
+      "Checks that the tables can be guarded, and stores the settings. It changes nothing in the source. A deleted row " +
+      "or a replaced file raises an alarm. For a changed value to raise one, add a rule.",
     args: { "<name>": "the guard's name; it is public in the log" },
     flags,
     role: "signer",
@@ -122,6 +127,7 @@ async function runAdd({ output }: CommandContext, options: Options, name: string
   if (dropped.unguarded.length > 0) output.line(sanitize(`! No longer guarded: ${dropped.unguarded.join(", ")}`));
   if (dropped.options.length + dropped.unguarded.length > 0)
     output.line("  To keep any of that, repeat this command with it before the next scan.");
+  if (!options.vouch && tables.every(({ rules }) => rules.length === 0)) output.line(noRulesWarning);
   if (token !== undefined) output.line(`The application's token, which is shown only now: ${token}`);
   output.line(`The guard ${name} is ready. Next: attestry guard scan ${name}`);
   return 0;

@@ -5,7 +5,7 @@ import { mkdirSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, startSuite } from "../../../../packages/cli/test-kit/program.ts";
-import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
+import { guardOf, sqliteIn, withoutDefaultRules } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds, verdictOf, readRow } = sqliteIn(home, notary.data);
@@ -13,7 +13,15 @@ const unnamed = (said: string[]): string[] => said.map((one) => one.replace(/ [0
 
 test("every table is guarded, also new ones and those without a key; ignored columns hide nothing else", async () => {
   const guard = guardOf("whole", home, notaryArgs);
-  const add = [...deeds("whole", 20).slice(0, 2), "--all", "--ignore", "*.*_at", "--ignore", "cache.*"];
+  const add = [
+    ...deeds("whole", 20).slice(0, 2),
+    "--all",
+    "--ignore",
+    "*.*_at",
+    "--ignore",
+    "cache.*",
+    ...withoutDefaultRules,
+  ];
   sql(
     "whole.db",
     `ALTER TABLE deeds ADD updated_at; CREATE TABLE cache (x); CREATE TABLE notes (line, n INT, made_at);

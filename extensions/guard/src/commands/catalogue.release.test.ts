@@ -7,6 +7,7 @@ import { test } from "node:test";
 import { type Json, startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { postgresForTests, type RunningPostgres } from "../../../../packages/platform/test-kit/postgres/server.ts";
 import { waitUntil } from "../../../../packages/platform/test-kit/postgres/until.ts";
+import { withoutDefaultRules } from "../../test-kit/commands/guard.ts";
 import { type Agency, agenciesOn, connect } from "../../test-kit/commands/guard-postgres.ts";
 
 const postgres = postgresForTests(["wal_level=logical", "wal_writer_delay=10ms", "autovacuum=off", "fsync=off"]);
@@ -25,7 +26,9 @@ async function check({ guard, sql }: Agency, cases: readonly Case[]): Promise<vo
     await sql(...[statements].flat());
     const result = await guard.scan();
     assert.deepEqual(result.said, alarms, String(statements));
-    const noticed = result.notices.map(({ reason, detail, columns }: Json) => `${reason} ${detail ?? columns}`.trim());
+    const noticed = result.notices
+      .filter(({ reason }: Json) => reason !== "uncovered")
+      .map(({ reason, detail, columns }: Json) => `${reason} ${detail ?? columns}`.trim());
     if (notices !== undefined) assert.deepEqual(noticed.sort(), notices, String(statements));
   }
 }
@@ -40,7 +43,15 @@ test("a change of definition is one finding, and hides no changed row", needs, a
     "GRANT USAGE ON SCHEMA land TO defined; GRANT SELECT ON land.deeds, land.kinds TO defined; ALTER ROLE defined BYPASSRLS",
   );
   const tables = ["--table", "deeds", "--table", "kinds", "--row-key", "kinds:code"];
-  await guard.begin(...source, ...tables, "--rule", "deeds:fixed:price", "--rule", "deeds:fixed:signed");
+  await guard.begin(
+    ...source,
+    ...tables,
+    ...withoutDefaultRules,
+    "--rule",
+    "deeds:fixed:price",
+    "--rule",
+    "deeds:fixed:signed",
+  );
   const alter = "ALTER TABLE land.deeds";
   const forge = (id: number, column = "amount"): string => `UPDATE land.deeds SET ${column} = 0 WHERE id = ${id}`;
   const fixed = (id: number): string => `fixed deeds ${id} amount`;
@@ -134,7 +145,13 @@ test("a key is the same if PostgreSQL says so, also beside a removed key of anot
     "CREATE FOREIGN DATA WRAPPER none; CREATE SERVER far FOREIGN DATA WRAPPER none",
     "CREATE FOREIGN TABLE taxes (id int) SERVER far",
   );
-  const { links } = await made.guard.begin(...made.source, "--all", "--rule", "lots:fixed:price");
+  const { links } = await made.guard.begin(
+    ...made.source,
+    "--all",
+    ...withoutDefaultRules,
+    "--rule",
+    "lots:fixed:price",
+  );
   assert.deepEqual(links, ["public.taxes"]);
   await check(made, [
     ["DELETE FROM lots WHERE id = 'x'", []],
@@ -161,7 +178,7 @@ test(
      GRANT SELECT ON LARGE OBJECT 100001, 100002, 100003, 100004 TO meaning; CREATE TABLE private (id int)`,
     );
     const rules = ["closed:done=true", "closed:status=closed", "closed:fee=0", "fixed:image"];
-    const add = [...source, "--all", ...rules.flatMap((rule) => ["--rule", `cases:${rule}`])];
+    const add = [...source, "--all", ...withoutDefaultRules, ...rules.flatMap((rule) => ["--rule", `cases:${rule}`])];
     await guard.fails(
       2,
       /done=perhaps cannot be applied.*boolean/,
@@ -216,7 +233,7 @@ test("the stream accepts nothing that a scan would not, and what it cannot have 
 
   const elsewhere = await connect(url.replace(/\w+$/, "postgres"));
   await elsewhere.query("BEGIN; SELECT pg_current_xact_id()");
-  await guard.begin(...add);
+  await guard.begin(...add, ...withoutDefaultRules);
   await elsewhere.end();
   const renamed = (set: string): string =>
     `ALTER TABLE deeds RENAME price TO p; UPDATE deeds SET ${set}; ALTER TABLE deeds RENAME p TO price`;

@@ -30,6 +30,11 @@ export function formatGuardLines(guard: GuardState): string[] {
       ? [`  ! Its rows are as of ${new Date(Date.parse(lastScan.time) - lastScan.age * 1000).toISOString()}.`]
       : []),
     ...(retired ? [`  Retired by ${retired.who} at ${retired.time}: ${retired.reason}`] : []),
+    ...(problems.includes("no-rules")
+      ? [
+          "  ! It has reported no rule, so a deletion or forgery may raise no alarm. Run guard scan, which says what to do.",
+        ]
+      : []),
     ...(unreadableTables > 0 ? [`  ! Its last scan could not read ${formatCount(unreadableTables, "table")}.`] : []),
     ...(isOverdue ? ["  ! Its next scan is overdue. Start it again, or retire it with attestry guard retire."] : []),
     ...(unreported > 0 ? [`  ! The server lacks the reports of ${formatCount(unreported, "scan")}.`] : []),

@@ -62,7 +62,6 @@ export function printFileOffer({ state }: Guard, notices: readonly ScanFinding[]
   const fileOptions = columns.map((column): CommandOption => ["--file", `${column}=FOLDER`]);
   output.line(sanitize(`To guard the files of ${columns.join(", ")}, put their folder in place of FOLDER, and run:`));
   output.line(formatReplaceCommand(state.settings().name, [...keptOptions, ...fileOptions]));
-  output.line("Then scan, and accept the rule for them that guard suggest proposes.");
 }
 
 export function warnOfVault({ vault }: { readonly vault?: string | undefined }, output: Output): void {
@@ -70,23 +69,24 @@ export function warnOfVault({ vault }: { readonly vault?: string | undefined }, 
     output.note("With --vault, a restore of the server loses the values moved since its backup. Use --keep instead.");
 }
 
-export function formatScanSummary({
-  guard,
-  scan,
-  time,
-  entry,
-  rows,
-  added,
-  changed,
-  removed,
-  alarmCount,
-  notChecked,
-}: ScanResult): string {
+export const noRulesWarning =
+  "! The guard has no rule, so a deletion or forgery raises no alarm. On its machine, run the command that " +
+  "attestry guard list prints, without its --allow options.";
+
+/** "No alarm" never stands alone if a forgery could have passed. */
+function formatOutcome({ alarmCount, uncovered, hasRules }: ScanResult): string {
+  const alarms = alarmCount === 0 ? "no alarm" : formatCount(alarmCount, "alarm");
+  if (hasRules === false) return alarmCount === 0 ? "NO RULE to check them against" : `${alarms}, and NO RULE`;
+  if (uncovered === 0) return alarms;
+  return `${alarms}, ${alarmCount === 0 ? "but" : "and"} ${formatCount(uncovered, "change")} that no rule covers`;
+}
+
+export function formatScanSummary(result: ScanResult): string {
+  const { guard, scan, time, entry, rows, added, changed, removed, notChecked } = result;
   const notCheckedText = notChecked === 0 ? "" : `, ${notChecked} not checked`;
   const changes = `${added} added, ${changed} changed, ${removed} removed${notCheckedText}`;
-  const alarms = alarmCount === 0 ? "no alarm" : formatCount(alarmCount, "alarm");
   const entryText = entry === undefined ? "not registered yet" : `entry ${entry}`;
-  return `${guard}, scan ${scan} of ${time.slice(0, 19)}Z (${entryText}): ${formatCount(rows, "row")}; ${changes}; ${alarms}.`;
+  return `${guard}, scan ${scan} of ${time.slice(0, 19)}Z (${entryText}): ${formatCount(rows, "row")}; ${changes}; ${formatOutcome(result)}.`;
 }
 
 /** One line for a large group of similar changes, and otherwise one line for each change. */
@@ -123,6 +123,7 @@ export function printScanResult(result: ScanResult, output: Output): void {
       const moveCommand = `attestry guard move-rule ${guard} ${quotePath(table ?? "")} ${quotePath(column)}`;
       output.line(sanitize(`To clear the alarm about ${column}: ${moveCommand} --to NEW_COLUMN (or --remove)`));
     }
+  if (result.hasRules === false) output.line(noRulesWarning);
   if (result.notChecked > 0)
     output.line(`Rows that were not checked raise an alarm until they are accepted: attestry guard accept ${guard}`);
 }

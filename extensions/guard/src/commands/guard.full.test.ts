@@ -171,7 +171,7 @@ test("an exported table is guarded with --row-key; an unsuitable source is refus
 
 test("a guard that runs as a service accepts vouchers, and reports every change without one", async () => {
   const guard = guardOf("vouched", home, notaryArgs);
-  const { token } = await guard.begin(...deeds("vouched", 9), "--vouch");
+  const { token } = await guard.begin(...deeds("vouched", 9), "--vouch", "--allow", "deeds:delete");
   const service = launch(["guard", "run", "vouched", "--port", "0", "--json", ...notaryArgs], { home });
   try {
     const { url } = JSON.parse(await nextLine(service.process));

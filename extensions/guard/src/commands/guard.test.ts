@@ -20,10 +20,10 @@ test("a scan reports each change, each rule raises its alarm, and a schema chang
   const { rows, added, changed, removed, said } = await guard.scan();
   assert.deepEqual(
     [rows, added, changed, removed, said],
-    [300, 1, 4, 1, ["closed deeds 7 owner", "fixed deeds 2 price"]],
+    [300, 1, 4, 1, ["append-only deeds 4 removed", "closed deeds 7 owner", "fixed deeds 2 price"]],
   );
   assert.deepEqual((await guard.call("changes")).values.map(describeAlarm).sort(), [
-    ...["closed deeds 7 owner", "deeds 1 owner", "deeds 3 status", "deeds 4 removed", "deeds 999 added"],
+    ...["append-only deeds 4 removed", "closed deeds 7 owner", "deeds 1 owner", "deeds 3 status", "deeds 999 added"],
     "fixed deeds 2 price",
   ]);
 
@@ -50,7 +50,7 @@ test("a scan reports each change, each rule raises its alarm, and a schema chang
   await guard.call("add", ...options.slice(0, 4), "--replace");
   assert.deepEqual((await guard.scan()).said, ["settings-changed"]);
   sql("rules.db", "DROP TABLE deeds");
-  assert.deepEqual((await guard.scan()).said, ["table-missing deeds"]);
+  assert.deepEqual((await guard.scan()).said, ["table-missing deeds removed"]);
   await guard.fails(2, /no table deeds/, "add", ...options, "--replace");
 });
 

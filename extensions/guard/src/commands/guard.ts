@@ -17,9 +17,9 @@ export function configure(command: Command): void {
       "changed. The application needs no changes, and no value leaves this machine (docs/set-up/guard.md).",
   );
   addExamplesHelp(command, {
-    "attestry guard add county --source sqlite:county.db --all --rule deeds:append-only": "once",
+    "attestry guard add county --source sqlite:county.db --all": "once",
     "attestry guard scan county": "names what changed; exits with 1 if a rule was broken",
-    "attestry guard prove county deeds 42 --columns owner --out row.json": "for attestry verify row.json",
+    "attestry guard prove county deeds 42 --columns owner --out row.json": "for attestry verify row.json --genuine",
   });
   configureAdd(command);
   configureScan(command);

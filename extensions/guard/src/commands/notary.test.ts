@@ -105,7 +105,7 @@ test("earlier values move to the vault, are proved as of their scan, and are era
     "--vault",
     "none",
   );
-  await guard.begin(...source, "--vault", "general");
+  await guard.begin(...source, "--vault", "general", "--allow", "deeds:delete", "--rule", "deeds:fixed:id");
   sql("kept", "UPDATE deeds SET owner = 'Second Owner' WHERE id = 1; DELETE FROM deeds WHERE id = 2");
   const refused = await run(["guard", "scan", "kept", ...as("reader"), ...notaryArgs], { home });
   assert.equal(refused.code, 2);

@@ -59,7 +59,7 @@ export function configureScan(parent: Command): void {
     description: "Reads the tables in one snapshot, names what changed since the last scan, and registers their state.",
     flags: scanFlags,
     role: "signer",
-    json: "one JSON object with rows, added, changed, removed, alarms, …",
+    json: "one JSON object with rows, added, changed, removed, alarms, uncovered, hasRules, …",
     examples: {
       "attestry guard scan county": "once, by hand",
       "attestry guard scan county --every 86400": "from a nightly job, so that a missed night raises an alarm",
@@ -68,7 +68,7 @@ export function configureScan(parent: Command): void {
   addExitCodesHelp(
     scanCommand,
     "0 no alarm · 1 alarms, or the guard's state differs from the log · 2 wrong usage · " +
-      "3 the scan or its delivery failed",
+      "3 the guard has no rule, or the scan or its delivery failed",
   );
   addNotesHelp(scanCommand, scanNotes);
 
@@ -114,7 +114,8 @@ export async function scanOnce(
     printScanResult(result, output);
     warnOfVault(guard.state.settings(), output);
     if (result.scan === 1) printFileOffer(guard, result.notices, output);
-    exitCode = result.alarms.some(({ reasons }) => reasons.some((reason) => !ownReasons.includes(reason))) ? 1 : 0;
+    if (result.alarms.some(({ reasons }) => reasons.some((reason) => !ownReasons.includes(reason)))) exitCode = 1;
+    else exitCode = result.hasRules ? 0 : 3;
   });
   for (const error of deferredErrors) printError(error, output);
   return exitCode || (deferredErrors[0]?.facts.exit ?? 0);

@@ -14,6 +14,7 @@ import { startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { sampleCases } from "../../../../packages/core/test-kit/runs.ts";
 import { pgbouncerWanted, startPgBouncer } from "../../../../packages/platform/test-kit/postgres/pgbouncer.ts";
 import { postgresForTests } from "../../../../packages/platform/test-kit/postgres/server.ts";
+import { withoutDefaultRules } from "../../test-kit/commands/guard.ts";
 import { type Forgery, forgeries, newModel, schema, upkeep } from "../../test-kit/commands/guard-moves.ts";
 import { agenciesOn, connect } from "../../test-kit/commands/guard-postgres.ts";
 import { type Alarm, scanGuard } from "../scanner/index.ts";
@@ -68,7 +69,7 @@ async function play(t: TestContext, isStreamed: boolean, isPooled: boolean): Pro
   ];
   await guard.fails(2, /no table deds/, "add", ...add, "--table", "deds");
   const rules = ["deeds:fixed:price", "deeds:fixed:signed", "fees:fixed:paid", "audit:append-only"];
-  await guard.begin(...add, ...rules.flatMap((rule) => ["--rule", rule]));
+  await guard.begin(...add, ...withoutDefaultRules, ...rules.flatMap((rule) => ["--rule", rule]));
   const options = { server: notary.url, data: notary.data };
   const issuer = await loadIssuer(options, { note: () => {} } as unknown as Output);
 

@@ -46,7 +46,7 @@ export function configureStatus(parent: Command): void {
     summary: "show the server's guards and their alarms",
     description:
       "Shows each guard that reports to the server. Exits with 1 while an alarm is not acknowledged, or a guard is " +
-      "overdue or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
+      "overdue, has no rule or cannot read tables. Without an interval, it is overdue 36 hours after its last scan.",
     args: { "[name]": "only this guard" },
     role: readerRoles,
     json: "one JSON object for each guard",

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type Json, run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
-import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
+import { guardOf, sqliteIn, withoutDefaultRules } from "../../test-kit/commands/guard.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds } = sqliteIn(home, notary.data);
@@ -21,13 +21,7 @@ test("rules and columns to ignore are proposed from ordinary work, and their acc
   // One batch is no reason to ignore the fee.
   sql("county.db", "UPDATE deeds SET updated_at = 1; INSERT INTO deeds (id) VALUES (31); UPDATE cases SET fee = 6");
   await guard.scan();
-  assert.deepEqual(await proposed(), [
-    "deeds.updated_at",
-    "deeds:append-only",
-    "deeds:no-delete",
-    "cases:fixed:filed",
-    "cases:no-delete",
-  ]);
+  assert.deepEqual(await proposed(), ["deeds.updated_at", "deeds:append-only", "cases:fixed:filed"]);
   const { stdout } = await run(["guard", "suggest", "county", ...notaryArgs], { home });
   assert.match(stdout, /ignore deeds.updated_at\n.*30 rows.*\n.*stop noticing any change of updated_at in deeds/);
   assert.match(stdout, /^! The guard has seen too little: less than 7 days/);
@@ -45,13 +39,13 @@ test("rules and columns to ignore are proposed from ordinary work, and their acc
   assert.match(status, /table "cases" \("filed"\): fixed, accepted by Ruth Chen: /);
   assert.deepEqual(await proposed(), []);
   const { stdout: listed } = await run(["guard", "list", ...notaryArgs], { home });
-  assert.match(listed, /--rule "?deeds:append-only"? .* --rule "?cases:fixed:filed"? .* --ignore "?deeds.updated_at/);
+  assert.match(listed, /--rule "?deeds:append-only"? --rule "?cases:fixed:filed"? --ignore "?deeds.updated_at/);
   sql("county.db", "UPDATE deeds SET updated_at = 2; UPDATE deeds SET owner = 'a thief' WHERE id = 4");
   sql("county.db", "UPDATE cases SET filed = 'sunday' WHERE id = 2");
   assert.deepEqual((await guard.scan()).said, ["append-only deeds 4 owner", "fixed cases 2 filed"]);
 });
 
-test("an existing guard is offered a rule against deletion and its files, and its own rule means what it did", async () => {
+test("a guard that declined the defaults is offered a rule against deletion and its files, and its own rule means what it did", async () => {
   const guard = guardOf("older", home, notaryArgs);
   const attestry = (...args: string[]) => run([...args, ...notaryArgs], { home });
   const source = deeds("older", 5);
@@ -59,7 +53,7 @@ test("an existing guard is offered a rule against deletion and its files, and it
   for (const id of [1, 2]) writeFileSync(join(home, "scans", `${id}.PDF`), `deed ${id}`);
   sql("older.db", "ALTER TABLE deeds ADD doc; UPDATE deeds SET doc = id || '.PDF' WHERE id < 3");
   await guard.fails(2, /needs --file deeds:COLUMN=FOLDER/, "add", ...source, "--rule", "deeds:fixed-files");
-  await guard.begin(...source, "--rule", "deeds:fixed:owner");
+  await guard.begin(...source, "--rule", "deeds:fixed:owner", ...withoutDefaultRules);
   sql("older.db", "DELETE FROM deeds WHERE id = 5");
   assert.deepEqual((await guard.scan()).said, []);
   sql("older.db", "UPDATE deeds SET status = 'returned'");
@@ -127,7 +121,7 @@ test("a guard's state has version 2, which 0.6.0 refuses, only while it has a ru
     return db.prepare("PRAGMA user_version").get()?.["user_version"];
   }
 
-  await guard.begin(...source);
+  await guard.begin(...source, "--rule", "deeds:fixed:owner", ...withoutDefaultRules);
   sql("versioned.db", "UPDATE deeds SET status = 'returned'");
   await guard.scan();
   assert.equal(readVersion(), 1);

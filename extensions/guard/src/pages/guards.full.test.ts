@@ -33,6 +33,9 @@ test("a registrar sees an alarm and acknowledges it; an auditor only sees it, an
     const alarms = at === 4 ? [changedOwner] : at === 5 ? [dropped] : [];
     await notary.reportScans([await county(server, { changed, alarms, every: 86_400 })]);
   }
+  const uncovered = { reason: "uncovered", table: "deeds", columns: ["owner"], rows: 1 };
+  const wills = inventGuard("wills", server.issuer);
+  await notary.reportScans([await wills(server, { hasRules: false, notices: [uncovered] })]);
 
   const page = await openPage(t, `${server.url}/search`, await sessionOf(server, "Ruth Chen", "registrar"));
   assert.ok(page);
@@ -45,6 +48,10 @@ test("a registrar sees an alarm and acknowledges it; an auditor only sees it, an
   assert.match(
     await page.locator('[data-guard="taxes"]').innerText(),
     /It has no schedule.*after 36 hours without a scan/s,
+  );
+  assert.match(
+    await page.locator('[data-guard="wills"]').innerText(),
+    /It has reported no rule.*no rule covers.*Table deeds, 1 row\. Columns: owner/s,
   );
   const unscheduled = page.locator('[data-guard="taxes"]');
   await unscheduled.getByText("Retire this guard").click();

@@ -61,7 +61,7 @@ export async function addGuard(
   const passwordFile = options.passwordFile && resolve(options.passwordFile);
   const sourceSettings = { source, passwordFile, encoding: options.encoding };
   if (publication !== undefined) await checkReplicationServer(sourceSettings, drivers);
-  const { tableSettings, plannedTables, dropped, links } = await planInFolder(
+  const { tableSettings, defaultRules, plannedTables, dropped, links } = await planInFolder(
     folder,
     { ...options, ...sourceSettings },
     existing === "replace",
@@ -74,6 +74,7 @@ export async function addGuard(
     ...sourceSettings,
     tables: tableSettings,
     all,
+    defaultRules,
     ignore,
     publication,
     keep,

@@ -12,8 +12,9 @@ const table = (name: string, isNamed?: boolean): TableSettings => ({ name, rules
 
 for (const [settings, expected] of [
   [{}, ""],
-  [{ tables: [table("a"), { ...table("b"), called: "c" }] }, "--table a --table c"],
-  [{ all: true, tables: [table("a"), table("b", true)] }, "--all --table b"],
+  [{ tables: [table("a"), { ...table("b"), called: "c" }] }, "--table a --allow a:delete --table c --allow c:delete"],
+  [{ all: true, tables: [table("a"), table("b", true)] }, "--all --allow a:delete --table b --allow b:delete"],
+  [{ tables: [table("a")], defaultRules: [{ kind: "fixed-files" }] }, "--table a --allow *:delete"],
   [{ passwordFile: "/secret", encoding: "cp1252", rate: 5 }, "--password-file /secret --encoding cp1252 --rate 5"],
   [{ ignore: ["*.a", "*.b"], publication: "land" }, "--ignore *.a --ignore *.b --stream land"],
   [{ vouchToken: "its hash" }, "--vouch"],

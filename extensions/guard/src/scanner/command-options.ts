@@ -2,6 +2,7 @@
 import { hashDocument } from "@attestry/core/row";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { currentNameOf } from "./catalogue/table-names.ts";
+import { createDefaultRules, everyTablePrefix, listAllowedChanges, tableSettingsOf } from "./default-rules.ts";
 import { encodeRule, type GuardRule } from "./guard-settings.ts";
 import type { GuardState } from "./state/guard-state.ts";
 import { readLastScan } from "./state/stored-scans.ts";
@@ -31,12 +32,29 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
       name: knownTable ? currentNameOf(knownTable) : (tableSettings.called ?? tableSettings.name),
     };
   });
-  const tableOptions = tables.flatMap(({ tableSettings, knownTable, name }): CommandOption[] => {
+  const laterTables = knownTables
+    .filter(({ name }) => !settings.tables.some((table) => table.name === name))
+    .map((knownTable) => ({
+      tableSettings: tableSettingsOf(settings, knownTable.name),
+      knownTable,
+      name: currentNameOf(knownTable),
+    }));
+  // Settings without default rules are repeated table by table, so that a table which is added now gets the defaults.
+  const { defaultRules = createDefaultRules() } = settings;
+  const allowedEverywhere = listAllowedChanges(defaultRules);
+
+  const tableOptions = [...tables, ...laterTables].flatMap(({ tableSettings, knownTable, name }): CommandOption[] => {
     if (knownTable?.fault === "table-missing") return [];
     const columns = knownTable?.columns.length ? knownTable.columns : undefined;
     const currentNamesOf = (column: string): string[] =>
       columns === undefined ? [column] : [findColumn(columns, column)?.name ?? []].flat();
-    const rules = tableSettings.rules.flatMap((rule) => (columns ? withCurrentColumnNames(rule, columns) : rule));
+    const rules = tableSettings.rules
+      .filter((rule) => !defaultRules.some(({ kind }) => kind === rule.kind))
+      .flatMap((rule) => (columns ? withCurrentColumnNames(rule, columns) : rule));
+    const hasFiles = tableSettings.files !== undefined || columns?.some(({ contentOf }) => contentOf);
+    const allowed = listAllowedChanges(tableSettings.rules).filter(
+      (change) => !allowedEverywhere.includes(change) && (hasFiles || change !== "replace-files"),
+    );
     return [
       ...(settings.all && !tableSettings.isNamed ? [] : [["--table", name] as const]),
       ...(tableSettings.key ?? [])
@@ -46,6 +64,7 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
         currentNamesOf(column).map((currentName): CommandOption => ["--file", `${name}:${currentName}=${folder}`]),
       ),
       ...rules.map((rule): CommandOption => ["--rule", `${name}:${encodeRule(rule)}`]),
+      ...allowed.map((change): CommandOption => ["--allow", `${name}:${change}`]),
     ];
   });
   const valueOption = (option: string, value: string | number | undefined): CommandOption[] =>
@@ -57,6 +76,7 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
     ...valueOption("--encoding", settings.encoding),
     ...flagOption("--all", settings.all),
     ...tableOptions,
+    ...allowedEverywhere.flatMap((change) => valueOption("--allow", everyTablePrefix + change)),
     ...(settings.ignore ?? []).flatMap((pattern) => valueOption("--ignore", pattern)),
     ...valueOption("--stream", settings.publication),
     ...flagOption("--vouch", settings.vouchToken !== undefined),

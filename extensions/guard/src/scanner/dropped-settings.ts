@@ -4,6 +4,7 @@ import { hasNameOrAlias, type KnownCatalogue } from "./catalogue/known-catalogue
 import type { TableLayout } from "./catalogue/table-layout.ts";
 import { createNameResolver } from "./catalogue/table-names.ts";
 import { type CommandOption, withCurrentColumnNames } from "./command-options.ts";
+import { includesDefaultRule } from "./default-rules.ts";
 import { encodeRule, type GuardRule, type GuardSettings, type TableSettings } from "./guard-settings.ts";
 
 /** The guard whose settings are being replaced. */
@@ -29,6 +30,9 @@ export function findDroppedSettings(
     const settings = byName.get(table)?.settings;
     return settings === undefined ? earlierNameOf(table) : (settings.called ?? table);
   }
+  const hadFiles = (table: string): boolean =>
+    oldGuard.tables.some(({ name, files }) => name === table && files !== undefined) ||
+    oldGuard.catalogue.tables.some(({ name, columns }) => name === table && columns.some(({ contentOf }) => contentOf));
   const rules = oldGuard.tables.flatMap(({ name, rules: earlierRules }) => {
     const { settings, layout } = byName.get(name) ?? {};
     function encodeWithCurrentNames(rule: GuardRule): string[] {
@@ -36,7 +40,11 @@ export function findDroppedSettings(
       return (currentRules.length > 0 ? currentRules : [rule]).map(encodeRule);
     }
     const keptRules = new Set(settings?.rules.flatMap(encodeWithCurrentNames));
-    const lostRules = earlierRules.flatMap(encodeWithCurrentNames).filter((rule) => !keptRules.has(rule));
+    const lostRules = earlierRules
+      .filter((rule) => !includesDefaultRule(settings?.rules ?? [], rule))
+      .filter((rule) => rule.kind !== "fixed-files" || hadFiles(name))
+      .flatMap(encodeWithCurrentNames)
+      .filter((rule) => !keptRules.has(rule));
     return lostRules.map((rule): CommandOption => ["--rule", `${nameOf(name)}:${rule}`]);
   });
   const patterns = (oldGuard.ignore ?? [])

@@ -41,6 +41,8 @@ export interface GuardSettings {
   readonly tables: readonly TableSettings[];
   /** Whether every table of the source is guarded, also those that `tables` lacks because they are newer. */
   readonly all?: boolean | undefined;
+  /** The default rules that were not declined for every table. The tables that `all` finds later get them. */
+  readonly defaultRules?: readonly GuardRule[] | undefined;
   /** Columns that are not guarded, unless they are part of the key: `TABLE.COLUMN`, where `*` stands for any text. */
   readonly ignore?: readonly string[] | undefined;
   /** The PostgreSQL publication whose changes are followed by logical replication. */

@@ -32,6 +32,8 @@ for (const [what, asked, message] of [
   ["--all with every table ignored", { ...all, ignore: ["*.*"] }, /--all found no table/],
   ["--all with no column left", { ...all, ignore: ["deeds.*", "*.author", "*.note"] }, /notes cannot be guarded/],
   ["a rule of a table that is not guarded", { rules: ["notes:append-only"] }, /name of a guarded table/],
+  ["an allowed change of a table that is not guarded", { allow: ["notes:delete"] }, /name of a guarded table/],
+  ["an unknown allowed change", { allow: ["*:update"] }, /followed by delete or replace-files/],
   ["a rule of an unknown column", { rules: ["deeds:append-only", "deeds:fixed:tax"] }, /no such column/],
   ["a fixed column that is ignored", { rules: ["deeds:fixed:price"], ignore: ["*.price"] }, /column is ignored/],
   ["a closing column that is ignored", { rules: ["deeds:closed:price"], ignore: ["*.price"] }, /column is ignored/],
@@ -58,11 +60,17 @@ test("each rule is stored with its table, once, and says how many rows it covers
   const { tableSettings, plannedTables } = await planFor({ ...all, rules: [...rules, ...rules] });
   assert.deepEqual(
     plannedTables.flatMap(({ name, rules }) => rules.map(({ rule, rows }) => `${name}:${rule} ${rows}`)),
-    ["deeds:fixed:owner 3", "deeds:closed:owner 2", "notes:append-only 3", "notes:closed:author=Al 2"],
+    [
+      "deeds:fixed:owner 3",
+      "deeds:closed:owner 2",
+      "deeds:no-delete 3",
+      "notes:append-only 3",
+      "notes:closed:author=Al 2",
+    ],
   );
   assert.deepEqual(
     tableSettings.map(({ rules }) => rules.length),
-    [2, 2],
+    [4, 2],
   );
 });
 
@@ -97,7 +105,10 @@ for (const column of ["holder", "owner"])
   test(`a renamed column keeps its rule if new settings call it ${column}`, async () => {
     const { dropped, plannedTables } = await planFor({ rules: [`deeds:fixed:${column}`] }, replaced([fixed("holder")]));
     assert.deepEqual(dropped, { options: [], unguarded: [] });
-    assert.deepEqual(plannedTables[0]?.rules, [{ rule: "fixed:owner", rows: 3 }]);
+    assert.deepEqual(plannedTables[0]?.rules, [
+      { rule: "fixed:owner", rows: 3 },
+      { rule: "no-delete", rows: 3 },
+    ]);
   });
 
 test("new settings name each table and column that is guarded no longer", async () => {

@@ -13,6 +13,7 @@ import {
 } from "./catalogue/locate-tables.ts";
 import { buildTableLayout, type PreviousTableState, type TableLayout } from "./catalogue/table-layout.ts";
 import { currentNameOf } from "./catalogue/table-names.ts";
+import { createDefaultRules, everyTablePrefix, includesDefaultRule } from "./default-rules.ts";
 import { type DroppedSettings, findDroppedSettings, type ReplacedGuard } from "./dropped-settings.ts";
 import {
   encodeRule,
@@ -27,12 +28,14 @@ import type { Drivers } from "./sources/open-snapshot.ts";
 import { isTableFault, qualifiedNameOf, type Snapshot, type SourceTable } from "./sources/snapshot.ts";
 import { inspectPublication } from "./stream/publication.ts";
 
-export interface PlanRequest extends Omit<LocateSettings, "tables"> {
+export interface PlanRequest extends Omit<LocateSettings, "tables" | "defaultRules"> {
   readonly tables: readonly string[];
   /** The columns that identify a table's rows, each as `TABLE:COLUMN`. */
   readonly keys?: readonly string[] | undefined;
   /** `TABLE:RULE`. */
   readonly rules?: readonly string[] | undefined;
+  /** `TABLE:CHANGE` or `*:CHANGE`: the changes against which a table gets no default rule. */
+  readonly allow?: readonly string[] | undefined;
   /** `TABLE:COLUMN=FOLDER`. */
   readonly files?: readonly string[] | undefined;
   readonly publication?: string | undefined;
@@ -59,6 +62,7 @@ export interface PlannedTable {
 
 export interface GuardPlan {
   readonly tableSettings: readonly TableSettings[];
+  readonly defaultRules: readonly GuardRule[];
   readonly plannedTables: readonly PlannedTable[];
   readonly dropped: DroppedSettings;
   /** The tables that `all` leaves out, since their rows are in another source. */
@@ -84,6 +88,12 @@ export async function planGuard(
   const invalidPattern = request.ignore?.find((candidate) => !candidate.includes("."));
   if (invalidPattern !== undefined)
     throw usageError(`--ignore takes TABLE.COLUMN, such as "*.${invalidPattern}". A * stands for any text.`);
+  const { everyTable = [], oneTable } = Object.groupBy(request.allow ?? [], (text) =>
+    text.startsWith(everyTablePrefix) ? "everyTable" : "oneTable",
+  );
+  const allowedEverywhere = everyTable.map((text) => text.slice(everyTablePrefix.length));
+  const defaultRules = createDefaultRules(allowedEverywhere);
+
   const { catalogue } = oldGuard;
   const knownNames = new Set(names.filter((name) => !movedNames.includes(name)));
   const tables = names.map((name) => {
@@ -115,10 +125,11 @@ export async function planGuard(
       groupByTable("--row-key", request.keys),
       groupByTable("--rule", request.rules),
       groupByTable("--file", request.files),
+      groupByTable("--allow", oneTable),
     ] as const;
     const results: TablePlanResult[] = [];
     for (const locatedTable of locatedTables) {
-      const [keys = [], rules = [], files = []] = optionsByTable.map((valuesByTable) =>
+      const [keys = [], rules = [], files = [], allowed = []] = optionsByTable.map((valuesByTable) =>
         valuesByTable.get(locatedTable),
       );
       const { knownTable, table } = locatedTable;
@@ -130,7 +141,8 @@ export async function planGuard(
         isSameSettings: false,
         ignorePatterns: catalogue.ignore,
       };
-      results.push(await planTable(request, snapshot, locatedTable, previous, { keys, rules, files }));
+      const defaults = createDefaultRules([...allowedEverywhere, ...allowed]);
+      results.push(await planTable(request, snapshot, locatedTable, previous, { keys, rules, files, defaults }));
     }
     const layouts = results.flatMap(({ layout }) => layout ?? []);
     if (layouts.length === 0)
@@ -150,7 +162,7 @@ export async function planGuard(
     );
     const dropped = findDroppedSettings(results, request.ignore, oldGuard);
     const links = listUnguardedLinks(request, sourceRelations, locatedTables);
-    return { tableSettings: settings, plannedTables, dropped, links };
+    return { tableSettings: settings, defaultRules, plannedTables, dropped, links };
   } finally {
     await snapshot.close();
   }
@@ -186,12 +198,17 @@ interface TablePlanResult {
   readonly layout?: TableLayout;
 }
 
+interface TableOptions extends Record<"keys" | "rules" | "files", readonly string[]> {
+  /** The default rules that were not declined for this table. */
+  readonly defaults: readonly GuardRule[];
+}
+
 async function planTable(
   request: PlanRequest,
   snapshot: Snapshot,
   locatedTable: LocatedTable,
   previous: PreviousTableState | undefined,
-  tableOptions: Record<"keys" | "rules" | "files", readonly string[]>,
+  { defaults, ...tableOptions }: TableOptions,
 ): Promise<TablePlanResult> {
   const { called, isNamed } = locatedTable.settings;
   const table = locatedTable.table as SourceTable;
@@ -211,7 +228,7 @@ async function planTable(
     isNamed,
     schema: table.schema,
     key: tableOptions.keys.length === 0 ? undefined : tableOptions.keys,
-    rules: [],
+    rules: defaults,
     files: files.length === 0 ? undefined : files.map(({ column, folder }) => ({ column, folder: resolve(folder) })),
   };
   const layout = buildTableLayout(tableSettings, table, request.ignore, previous);
@@ -225,14 +242,18 @@ async function planTable(
   const hint = `Add a primary key, or name columns that identify each row: --row-key ${name}:COLUMN`;
   if (layout.isKeyless && !request.all)
     throw usageError(`The table ${name} has no primary key, so a changed row could not be named. ${hint}`);
-  const rules = tableOptions.rules.map((text) => parseRule(text, name, names));
+  const givenRules = tableOptions.rules.map((text) => parseRule(text, name, names));
+  const rules = [...givenRules, ...defaults.filter((rule) => !includesDefaultRule(givenRules, rule))];
+  const hasFiles = layout.columns.some(({ contentOf }) => contentOf);
   const ruleCoverage: PlannedTable["rules"][number][] = [];
   for (const rule of rules) {
+    // The default rule for files stays in the settings, for the large objects that a table may get later.
+    if (rule.kind === "fixed-files" && defaults.includes(rule) && (!hasFiles || layout.isKeyless)) continue;
     const text = `${name}:${encodeRule(rule)}`;
     const column = "column" in rule ? findColumn(layout.columns, rule.column) : undefined;
     const currentRule = "column" in rule && column ? { ...rule, column: column.name } : rule;
     if ("column" in rule && column === undefined) throw usageError(`--rule ${text}: that column is ignored.`);
-    if (rule.kind === "fixed-files" && !layout.columns.some(({ contentOf }) => contentOf))
+    if (rule.kind === "fixed-files" && !hasFiles)
       throw usageError(`--rule ${text} needs --file ${name}:COLUMN=FOLDER.`);
     if (rule.kind.startsWith("fixed") && layout.isKeyless) throw usageError(`--rule ${text} needs a key. ${hint}`);
     const rows = await countCoveredRows(snapshot, layout.sourceTable, currentRule).catch((error: unknown) => {

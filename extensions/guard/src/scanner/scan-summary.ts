@@ -32,6 +32,10 @@ export interface ScanResult extends RowCounts {
   readonly alarmCount: number;
   /** How many of the alarms are rows that could not be compared. */
   readonly notChecked: number;
+  /** How many rows were changed or removed that no rule covers. They raise no alarm, even if they are forged. */
+  readonly uncovered: number;
+  /** False if no change of a row could have raised an alarm. Undefined if the newest scan does not say. */
+  readonly hasRules: boolean | undefined;
   /** Groups of similar changes: those with an alarm first, and then by how unusual they are. At most a thousand. */
   readonly groups: readonly ChangeGroup<Change>[];
   readonly notices: readonly ScanFinding[];
@@ -74,8 +78,9 @@ export function summarizeScans(state: GuardState, from: number, to: number): Sca
     }
   }
   counts.alarmCount += tableAlarms.length;
-  const { guard, kind, time, entry, tables } = readScan(state, to);
+  const { guard, kind, time, entry, tables, report } = readScan(state, to);
   const rows = tables.reduce((sum, table) => sum + table.rows, 0);
+  const uncovered = notices.reduce((sum, notice) => sum + (notice.reason === "uncovered" ? notice.rows : 0), 0);
   const allGroups = grouper.getRankedGroups();
   const alarmGroups = allGroups.filter(({ reasons }) => reasons.length > 0);
   const groups = [...alarmGroups, ...allGroups.filter(({ reasons }) => reasons.length === 0)].slice(0, maxListedItems);
@@ -85,7 +90,7 @@ export function summarizeScans(state: GuardState, from: number, to: number): Sca
     changes: limitChanges(changes, allGroups),
     groups,
   };
-  return { guard, scan: to, kind, time, entry, rows, ...counts, ...lists };
+  return { guard, scan: to, kind, time, entry, rows, ...counts, uncovered, hasRules: report.hasRules, ...lists };
 }
 
 function limitChanges(changes: Change[], groups: readonly ChangeGroup<Change>[]): Change[] {

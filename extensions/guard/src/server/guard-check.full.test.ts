@@ -18,6 +18,10 @@ test("a guard that is not watching warns until it is mended or retired", async (
   assert.deepEqual(await listFindings(server, "guards"), ["guard-unreadable county"]);
   aheadMs = 37 * hourMs;
   assert.deepEqual(await listFindings(server, "guards"), ["guard-unscheduled county", "guard-unreadable county"]);
+  for (const hasRules of [false, undefined]) {
+    await notary.reportScans([await scan(server, { hasRules })]);
+    assert.deepEqual(await listFindings(server, "guards"), ["guard-no-rules county"]);
+  }
   await notary.reportScans([await scan(server, { every: 3600 })]);
   assert.deepEqual(await listFindings(server, "guards"), ["guard-working county"]);
 

@@ -32,6 +32,14 @@ export const guardCodes: Readonly<Record<GuardCode, CodeDefinition>> = {
     ],
     afterHalfAnHour,
   ),
+  "guard-no-rules": stalled(
+    "a guard has reported no rule",
+    ({ about }) => [
+      `The guard ${about} has reported no rule, so a deletion or forgery may raise no alarm.`,
+      `On the guard's machine, upgrade Attestry if it is older than this server. Then run attestry guard scan ${about}, which reports its rules or says how to add them.`,
+    ],
+    afterHalfAnHour,
+  ),
   "guard-unreadable": stalled("a guard cannot read tables", ({ about, count }) => [
     `Tables that the guard ${about} could not find or read in its last scan: ${count}.`,
     'An old export and unreadable files count too. Let the guard read them, or leave them out: edit and run the command that attestry guard list prints. With --all, add --ignore "TABLE.*". Then scan again.',

@@ -3,7 +3,7 @@ import { judgeRecency } from "@attestry/platform/internal/system";
 import { countUnreadableTables, type GuardSummary } from "./guard-summaries.ts";
 
 /** The more urgent come later, since a notice tells of a guard's last problem. */
-export const guardProblems = ["unreported", "unscheduled", "unreadable", "overdue"] as const;
+export const guardProblems = ["unreported", "unscheduled", "no-rules", "unreadable", "overdue"] as const;
 export type GuardProblem = (typeof guardProblems)[number];
 
 /**
@@ -26,9 +26,13 @@ export function listGuardProblems(summary: GuardSummary | undefined, now: number
     every === null && isJustScanned
       ? "recent"
       : judgeRecency({ succeededAt: scannedAt, expectedSince: scannedAt, maxAgeSeconds }, now);
-  return guardProblems.filter((problem) =>
-    problem === "unreadable" ? unreadableTablesOf(summary) > 0 : problem === recency,
-  );
+  const isPresent: Partial<Record<GuardProblem, boolean>> = {
+    [recency]: true,
+    // A guard that does not state its rules may have none.
+    "no-rules": summary.hasRules !== true,
+    unreadable: unreadableTablesOf(summary) > 0,
+  };
+  return guardProblems.filter((problem) => isPresent[problem]);
 }
 
 export function unreadableTablesOf({ unreadableTables, notices }: GuardSummary): number {

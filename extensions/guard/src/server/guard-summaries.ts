@@ -36,6 +36,8 @@ export interface GuardSummary extends Pick<GuardState, "tables" | "notices" | "s
   readonly scannedAt: number;
   /** How many tables that scan could not read. Summaries of version 0.5 lack it. */
   readonly unreadableTables?: number | undefined;
+  /** As the newest report states it. */
+  readonly hasRules?: boolean | undefined;
 }
 
 const maxScans = 100;
@@ -99,6 +101,7 @@ export function addReport(previous: GuardSummary | undefined, { entry, scan, rep
       kind === "scan"
         ? countUnreadParts(report) || countVanishedTables(previous, report)
         : previous && (previous.unreadableTables ?? countUnreadableTables(previous.notices)),
+    hasRules: report.hasRules,
     tables: report.tables.map(({ name, rows }) => ({ name, rows })),
     notices: limitFindings(rankFindings(report.notices), maxNotices).map(toFindingJson),
     scans: [...(previous?.scans ?? []), newestScan].slice(-maxScans),

@@ -16,6 +16,9 @@ export interface TestGuard {
   fails(code: number, message: RegExp, command: string, ...args: string[]): Promise<void>;
 }
 
+/** Options of `guard add`, for a test that shows what one other rule does by itself. */
+export const withoutDefaultRules = ["--allow", "*:delete", "--allow", "*:replace-files"];
+
 export function describeAlarm({ reasons, table, key, kind, columns }: Json): string {
   const what = kind === undefined || kind === "changed" ? columns.join() : kind;
   return [reasons.join("+"), table, key, what].filter(Boolean).join(" ");
@@ -28,7 +31,7 @@ export function guardOf(name: string, home: string, notaryArgs: readonly string[
   };
   async function scan(): Promise<Json> {
     const { code, value } = await call("scan");
-    assert.equal(code, value.alarms?.length > 0 ? 1 : 0, JSON.stringify(value));
+    assert.equal(code, value.alarms?.length > 0 ? 1 : value.hasRules ? 0 : 3, JSON.stringify(value));
     return { ...value, said: value.alarms.map(describeAlarm).sort() };
   }
   return {

@@ -19,7 +19,8 @@ import { type Issuer, randomDigest } from "../../../../packages/server/test-kit/
 
 export const changedOwner: ScanFinding = { reason: "append-only", table: "deeds", columns: ["owner"], rows: 1 };
 
-export interface InventedScan extends Partial<Pick<ScanReport, "alarms" | "notices" | "every" | "age" | "tables">> {
+export interface InventedScan
+  extends Partial<Pick<ScanReport, "alarms" | "notices" | "every" | "age" | "tables" | "hasRules">> {
   readonly changed?: number;
   /** The hashes of the tables' descriptions. */
   readonly described?: readonly string[];
@@ -38,7 +39,7 @@ export function inventGuard(name: string, issuer: Issuer): ScanInto {
   return async ({ notary }, { changed = 0, isFirst = false, described = [], isSignedHere = false, ...found } = {}) => {
     number = isFirst ? 1 : number + 1;
     const tables = [{ name: "deeds", rows: 5000, added: number === 1 ? 5000 : 0, changed, removed: 0 }];
-    const quiet = { every: null, alarms: [], notices: [] };
+    const quiet = { every: null, hasRules: true, alarms: [], notices: [] };
     const report = encodeScanReport({ salt: random(), changes: random(), tables, ...quiet, ...found });
     const about = { guard: name, number, previous, time: new Date().toISOString(), report: hashDocument(report) };
     const scan = encodeScan({ ...about, kind: "scan", settings: random(), tables: described, stream: null });

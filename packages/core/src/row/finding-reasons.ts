@@ -2,7 +2,8 @@
  * The reasons of a guard's alarms and notices (docs/format/guard.md), in English. A reason is an alarm, except:
  *
  * - `table-added`, `column-added`, `partition-added`, `partition-removed`, `source-restored`, `table-unfollowed`,
- *   `table-keyless`, `table-linked`, `column-unsupported`, `files-unguarded`, `slot-unbounded` and `undelivered` are notices.
+ *   `table-keyless`, `table-linked`, `column-unsupported`, `files-unguarded`, `uncovered`, `slot-unbounded` and
+ *   `undelivered` are notices.
  * - `rule-idle` is a notice between scans, while only the stream is read.
  * - `gap-slot-waiting` is a notice while the guard is waiting for its first slot.
  * - `column-withheld` and `content-unreadable` are notices if the column or content was not guarded before.
@@ -20,6 +21,7 @@ const reasonDescriptions: Readonly<Record<string, string>> = {
   fixed: "the column may never change",
   closed: "the row was closed",
   unvouched: "the application did not vouch for it",
+  uncovered: "no rule covers these changes, so even a forged one would raise no alarm",
   unstreamed: "the stream did not show it",
   "not-checked": "not checked: after the migration, the earlier value cannot be compared",
   "not-accepted": "these rows were not checked, and wait for attestry guard accept",

@@ -39,6 +39,8 @@ export interface ScanReport {
   readonly every: number | null;
   /** Seconds by which the source was behind when it was read, as an export or a replica may be. Absent for none. */
   readonly age?: number | undefined;
+  /** Whether any change of a row could have raised an alarm, by a rule or for lack of a voucher. Absent if not stated. */
+  readonly hasRules?: boolean | undefined;
   readonly tables: readonly (RowCounts & { readonly name: string })[];
   readonly alarms: readonly ScanFinding[];
   /** Findings that people should know of, but that raise no alarm. */
@@ -71,6 +73,7 @@ export const parseScanReport: (text: string) => ScanReport = createDocumentParse
     salt: hashSchema,
     every: v.nullable(countSchema),
     age: v.optional(countSchema),
+    hasRules: v.optional(v.boolean()),
     tables: v.array(
       looseObject({
         name: stringSchema,

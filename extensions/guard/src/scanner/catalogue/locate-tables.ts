@@ -2,13 +2,14 @@
  * Decides which of the source's tables each guarded one is. The name comes first, with the schema that it had when the
  * settings were made, since the application reads by names. If nothing has that name, the table's identity finds it.
  */
+import { tableSettingsOf } from "../default-rules.ts";
 import { type GuardSettings, isIgnored, type TableSettings, usageError } from "../guard-settings.ts";
 import { type Drivers, openSnapshot } from "../sources/open-snapshot.ts";
 import { qualifiedNameOf, type Relation, type Snapshot, type SourceTable } from "../sources/snapshot.ts";
 import type { KnownCatalogue, KnownTable, TablePath } from "./known-catalogue.ts";
 
 export interface LocatedTable {
-  /** For a table that was noticed later, it has only a name. */
+  /** For a table that was noticed later, it has only a name and, from its second scan on, the default rules. */
   readonly settings: TableSettings;
   readonly knownTable: KnownTable | undefined;
   /** Undefined if the source does not have it. */
@@ -16,7 +17,10 @@ export interface LocatedTable {
   readonly namesakes: readonly string[];
 }
 
-export type LocateSettings = Pick<GuardSettings, "source" | "passwordFile" | "encoding" | "tables" | "all" | "ignore">;
+export type LocateSettings = Pick<
+  GuardSettings,
+  "source" | "passwordFile" | "encoding" | "tables" | "all" | "ignore" | "defaultRules"
+>;
 
 type TableMatch = Omit<LocatedTable, "table" | "namesakes"> & { relation?: Relation | undefined };
 
@@ -82,7 +86,7 @@ function matchRelations(
     (knownTable) =>
       settings.all && !names.has(knownTable.name) && isNotIgnored(knownTable.name, knownTable.at ?? knownTable),
   );
-  const matches = [...settings.tables, ...discoveredTables.map(({ name }): TableSettings => ({ name, rules: [] }))].map(
+  const matches = [...settings.tables, ...discoveredTables.map(({ name }) => tableSettingsOf(settings, name))].map(
     (table): TableMatch => ({ settings: table, knownTable: knownTables.get(table.name) }),
   );
   const byPath = new Map(sourceRelations.map((relation) => [pathKeyOf(relation), relation]));

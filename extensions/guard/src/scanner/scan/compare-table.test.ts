@@ -192,7 +192,10 @@ test("the word unreadable in an ordinary column is a value like any other", asyn
   const { step } = createMemoryScanner(t);
   await step(deeds(["1", "Ann"], ["2", "unreadable"]));
   const { changes, alarms, notices } = await step(deeds(["1", "unreadable"], ["2", "Bob"]));
-  assert.deepEqual([changes, alarms, notices], [["changed 1 (owner)", "changed 2 (owner)"], [], []]);
+  assert.deepEqual(
+    [changes, alarms, notices],
+    [["changed 1 (owner)", "changed 2 (owner)"], [], ["uncovered deeds (owner) rows: 2"]],
+  );
 });
 
 test("a scan can be stopped after the source was read", async (t) => {

@@ -138,7 +138,11 @@ for (const [what, rows, change] of [
     const partitions = ["p0", "p1"].map((name) => ({ id: name, name }));
     const stream = { covered: { partitions: [partition("made")] } };
     const { changes, alarms, notices } = await step(deeds("Ann", { rows, partitions }), { stream });
-    assert.deepEqual([changes, alarms, notices], [[change], ["gap-partition deeds p1"], ["partition-added deeds p0"]]);
+    const aboutPartitions = notices.filter((notice) => notice.startsWith("partition-"));
+    assert.deepEqual(
+      [changes, alarms, aboutPartitions],
+      [[change], ["gap-partition deeds p1"], ["partition-added deeds p0"]],
+    );
   });
 
 for (const names of [

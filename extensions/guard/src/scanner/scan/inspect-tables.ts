@@ -169,13 +169,12 @@ function skipTable(
     return [carryKnownTableForward(comparedTable, comparedTable.knownTable?.fault, isSameSource)];
   const reason = comparedTable.table === undefined ? "table-missing" : "table-unreadable";
   const { name, rules, isWithheld } = comparedTable.settings;
-  // Of a whole database, a table that no rule names may be dropped for good, so it raises only one alarm.
-  const isKnownGone =
-    reason === "table-missing" && comparedTable.knownTable?.fault === reason && settings.all && rules.length === 0;
+  // Of a whole database, a table may be dropped for good. Once that has raised an alarm, new settings can leave it out.
+  const isKnownGone = reason === "table-missing" && comparedTable.knownTable?.fault === reason && settings.all;
   if (isKnownGone && !isSameSettings && !settings.tables.includes(comparedTable.settings)) return [];
   // With a kind, the finding counts as a broken rule, so acknowledging a migration does not clear it.
   const breaksRule = reason === "table-missing" && rules.length > 0;
-  const isNotice = isKnownGone || (isWithheld && comparedTable.lastStored === undefined);
+  const isNotice = (isKnownGone && !breaksRule) || (isWithheld && comparedTable.lastStored === undefined);
   (isNotice ? step.notices : step.alarms).push({
     ...createFinding(reason, name),
     ...(breaksRule && { kind: "removed" }),

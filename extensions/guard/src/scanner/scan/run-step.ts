@@ -6,9 +6,12 @@
 import { encodeScan, encodeScanReport, encodeTableDescription, hashDocument, type Scan } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import { compareCatalogue } from "../catalogue/compare-catalogue.ts";
-import { readCatalogue, storeCatalogue } from "../catalogue/known-catalogue.ts";
+import { type KnownCatalogue, readCatalogue, storeCatalogue } from "../catalogue/known-catalogue.ts";
 import { listUnguardedLinks, openTableSnapshot } from "../catalogue/locate-tables.ts";
 import { createNameResolver } from "../catalogue/table-names.ts";
+import { withCurrentColumnNames } from "../command-options.ts";
+import { tableSettingsOf } from "../default-rules.ts";
+import type { GuardSettings } from "../guard-settings.ts";
 import { type Drivers, dialectOf } from "../sources/open-snapshot.ts";
 import { createKeyHasher } from "../state/cells.ts";
 import { createChangeWriter } from "../state/change-list.ts";
@@ -128,6 +131,7 @@ export async function runStep(
   const report = {
     ...createReport(step, descriptions, firstScanTables, intervalSeconds, createNameResolver(catalogue)),
     ...(ageSeconds > 0 && { age: ageSeconds }),
+    hasRules: hasRules(settings, catalogue),
   };
   const hasChanges = report.tables.some(({ added, changed, removed }) => added + changed + removed > 0);
   if (kind === "scan" || hasChanges || report.alarms.length > 0) {
@@ -154,4 +158,12 @@ export async function runStep(
   matcher?.deleteUsed(snapshot.time);
   // After a failure, the next step skips the transactions already applied.
   if (streamRead !== undefined) await stream?.advance(streamRead.position).catch(() => {}); // harmless: tried again
+}
+
+/** Vouchers count as a rule. A rule for files or for a column counts only in a table that has them. */
+function hasRules(settings: GuardSettings, { tables }: KnownCatalogue): boolean {
+  const rules = tables.flatMap(({ name, columns }) =>
+    tableSettingsOf(settings, name).rules.flatMap((rule) => withCurrentColumnNames(rule, columns)),
+  );
+  return rules.length > 0 || settings.vouchToken !== undefined;
 }

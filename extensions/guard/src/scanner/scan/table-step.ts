@@ -107,6 +107,8 @@ export function createTableStep(
     isKeyUnique: knownTable.primaryKey?.join() === keyColumns.map((column) => column.name).join(),
   });
   let repeatedCount = 0;
+  /** The stored rows that changed or went although nothing could object, and the columns that changed in them. */
+  const uncovered = { rows: 0, columns: new Set<string>() };
 
   const writeChange = (change: Omit<Change, "scan" | "table">): number =>
     changeWriter.write({ scan: scanNumber, table: name, ...change });
@@ -187,6 +189,11 @@ export function createTableStep(
       reasons,
       transaction: typeof foundBy === "number" ? foundBy : null,
     });
+    const needsVoucher = matcher !== undefined && !layout.isKeyless;
+    if (kind !== "added" && reasons.length === 0 && !needsVoucher) {
+      uncovered.rows += 1;
+      for (const column of newValues?.keys() ?? []) uncovered.columns.add(column);
+    }
     if (reinsertion === "not-checked") recordUnchecked({ key: rowChange.newKey ?? rowChange.key, text }, kind);
     if (reinsertion === "same" && newValues) reinsertions.defer(seq, text, newValues);
   }
@@ -208,6 +215,8 @@ export function createTableStep(
         if (comparison === "changed") changeWriter.addReason(scanNumber, seq, "fixed");
         else recordUnchecked({ key: rowWriter.hashKey(text), text }, "added");
       if (matcher !== undefined && layout.isKeyless) step.notices.push(createFinding("table-keyless", name));
+      if (uncovered.rows > 0)
+        step.notices.push({ ...createFinding("uncovered", name, [...uncovered.columns]), rows: uncovered.rows });
     },
   };
 }

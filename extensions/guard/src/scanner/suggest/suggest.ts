@@ -3,6 +3,7 @@ import { hashDocument, type ScanFinding } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "../catalogue/known-catalogue.ts";
 import { createNameResolver, findKnownTable } from "../catalogue/table-names.ts";
+import { tableSettingsOf } from "../default-rules.ts";
 import { type GuardRule, isIgnored, usageError } from "../guard-settings.ts";
 import { qualifiedNameOf } from "../sources/snapshot.ts";
 import { readChanges } from "../state/change-list.ts";
@@ -70,8 +71,7 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
     ...lastScan.tables,
     ...[...knownTables.values()].flatMap((knownTable) => (knownTable.fault ? [] : (knownTable.carried?.table ?? []))),
   ];
-  const rulesOf = (table: string): readonly GuardRule[] =>
-    settings.tables.find(({ name }) => name === table)?.rules ?? [];
+  const rulesOf = (table: string): readonly GuardRule[] => tableSettingsOf(settings, table).rules;
   const proposals = tables.flatMap((table) => {
     const rules = rulesOf(table.name);
     const hasRule = (column: KnownColumn): boolean =>
@@ -115,7 +115,7 @@ export function acceptProposals(
     const tables = new Map(settings.tables.map((table) => [table.name, table]));
     const ignore = [...(settings.ignore ?? [])];
     for (const { kind, table, column } of resolvedProposals) {
-      const tableSettings = tables.get(table) ?? { name: table, rules: [] };
+      const tableSettings = tables.get(table) ?? tableSettingsOf(settings, table);
       const rule = (column === null ? { kind } : { kind, column }) as GuardRule;
       if (kind === "ignore") ignore.push(`${table}.${column}`);
       else tables.set(table, { ...tableSettings, rules: [...tableSettings.rules, rule] });

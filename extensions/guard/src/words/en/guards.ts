@@ -23,6 +23,7 @@ export const words = {
     overdue: "Its next scan is overdue",
     unreported: "Its newest scan has no report yet",
     unscheduled: "It has no schedule",
+    "no-rules": "It has reported no rule",
     unreadable: "It cannot read some tables",
     retired: "Retired",
     noAlarms: "No open alarm",
@@ -30,6 +31,8 @@ export const words = {
   problems: {
     unreported: "There are no reports from this guard. Its operator must start a scan, which sends the reports again.",
     unscheduled: "The guard’s operator must run it as a service, or give its nightly job an interval.",
+    "no-rules":
+      "Without a rule, a deletion or forgery raises no alarm. The guard’s operator must run a scan with the current version, which reports the rules or says how to add them.",
     unreadable:
       "A forgery in a table that this guard cannot read would go undetected. The guard’s operator must give it access to every table and file, and keep its exports current.",
     overdue: "This guard is not watching. The warning stays until it scans again, or a registrar retires it.",
@@ -97,6 +100,7 @@ export const words = {
     fixed: "A column changed that may never change.",
     closed: "A closed row was changed or removed.",
     unvouched: "The application did not vouch for this change.",
+    uncovered: "Rows changed that no rule covers. Even a forged change would raise no alarm.",
     unstreamed: "A scan found a change that the database’s stream did not show.",
     "not-checked":
       "After a migration, rows could not be compared with their earlier values. A forgery may be among them.",

@@ -25,6 +25,7 @@ export const words: typeof en = {
     overdue: "Su próxima revisión está atrasada",
     unreported: "Falta el informe de su última revisión",
     unscheduled: "No tiene horario",
+    "no-rules": "No ha informado de ninguna regla",
     unreadable: "No puede leer algunas tablas",
     retired: "Retirado",
     noAlarms: "Ninguna alarma abierta",
@@ -33,6 +34,8 @@ export const words: typeof en = {
     unreported:
       "No hay ningún informe de este vigilante. Quien lo opera debe iniciar una revisión, que los envía de nuevo.",
     unscheduled: "Quien opera este vigilante debe ejecutarlo como servicio, o dar un intervalo a su tarea nocturna.",
+    "no-rules":
+      "Sin reglas, una eliminación o falsificación no activa ninguna alarma. Quien opera este vigilante debe iniciar una revisión con la versión actual, que informa de las reglas o indica cómo agregarlas.",
     unreadable:
       "Una falsificación en una tabla que este vigilante no puede leer pasaría inadvertida. Quien lo opera debe darle acceso a todas y a sus archivos, y mantener al día sus exportaciones.",
     overdue: "Este vigilante no está vigilando. El aviso sigue hasta que vuelva a revisar o un registrador lo retire.",
@@ -103,6 +106,7 @@ export const words: typeof en = {
     fixed: "Cambió una columna que nunca debe cambiar.",
     closed: "Se cambió o se eliminó una fila cerrada.",
     unvouched: "La aplicación no avaló este cambio.",
+    uncovered: "Cambiaron filas que ninguna regla cubre. Ni siquiera un cambio falsificado activaría una alarma.",
     unstreamed: "Una revisión halló un cambio que el flujo de la base de datos no mostró.",
     "not-checked":
       "Tras una migración, hay filas que no se pudieron comparar con sus valores anteriores. Puede haber una falsificación entre ellas.",

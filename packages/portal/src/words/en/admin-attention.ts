@@ -118,6 +118,7 @@ const codes: CodeWords = {
   "guard-overdue": ({ about }) => `The guard “${about}” has stopped scanning its database.`,
   "guard-unreported": ({ about }) => `No report of the guard “${about}” has arrived.`,
   "guard-unscheduled": ({ about }) => `The guard “${about}” has no interval, and has not scanned for 36 hours.`,
+  "guard-no-rules": ({ about }) => `The guard “${about}” has reported no rule, so a forgery may raise no alarm.`,
   "guard-unreadable": ({ about, count }) => `Tables that the guard “${about}” cannot read: ${count}.`,
   "device-silent": ({ about, time }) => `Nothing was heard from the device “${about}” since ${time}.`,
   "device-failing": ({ about }) => `The device “${about}” reports a problem.`,

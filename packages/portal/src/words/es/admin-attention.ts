@@ -135,6 +135,8 @@ export const attention: typeof en = {
     "guard-overdue": ({ about }) => `El vigilante “${about}” dejó de revisar su base de datos.`,
     "guard-unreported": ({ about }) => `No ha llegado ningún informe del vigilante “${about}”.`,
     "guard-unscheduled": ({ about }) => `El vigilante “${about}” no tiene intervalo y lleva 36 horas sin revisar.`,
+    "guard-no-rules": ({ about }) =>
+      `El vigilante “${about}” no ha informado de ninguna regla, así que una falsificación podría no activar ninguna alarma.`,
     "guard-unreadable": ({ about, count }) => `Tablas que el vigilante “${about}” no puede leer: ${count}.`,
     "device-silent": ({ about, time }) => `No se sabe nada del dispositivo “${about}” desde el ${time}.`,
     "device-failing": ({ about }) => `El dispositivo “${about}” comunica un problema.`,

@@ -5,7 +5,7 @@ export const words: typeof en = {
   label: "Versión preliminar:",
   reasons: {
     feeds: "Las exportaciones nocturnas nunca se han probado con un sistema real de una agencia.",
-    guard: "Una eliminación o falsificación solo activa una alarma si infringe una regla que usted haya fijado.",
+    guard: "Un valor modificado solo activa una alarma si infringe una regla que usted haya fijado.",
     recordClasses:
       "Si un archivo recibe una clase documental con un plazo demasiado largo, no puede volver a la anterior.",
     wallets: "Las credenciales nunca se han probado con una billetera digital en un teléfono.",
