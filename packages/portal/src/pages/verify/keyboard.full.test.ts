@@ -23,6 +23,7 @@ test("the verify page works by keyboard alone", async (t) => {
 
   await tabTo(page, ".panel:not(.trust) > summary");
   await page.keyboard.press("Enter");
+  await page.locator(".checks__item").first().waitFor();
   const checks = await page.locator(".checks__item").count();
   assert.ok(checks >= 10);
   await tabTo(page, ".facts a", 1);

@@ -25,6 +25,7 @@ test("anchors on Fabric and Corda count once a trust file names their ledgers, a
   await drop.setInputFiles([record.file, testFile(record.proof.name, anchored)] as never);
   await page.locator(".details > summary").click();
   const lines = page.locator(".facts dd", { hasText: /^Anchor/ });
+  await lines.first().waitFor();
   assert.deepEqual(await lines.allInnerTexts(), [
     "Anchor on the channel records, block 7: not confirmed, as no trust file vouches for it",
     "Anchor on Corda, notary O=notary, L=Attestry, C=ZZ: not confirmed, as no trust file vouches for it",
@@ -45,6 +46,7 @@ test("anchors on Fabric and Corda count once a trust file names their ledgers, a
   await page.locator(".details").evaluate((details: HTMLDetailsElement) => {
     details.open = true;
   });
+  await lines.first().waitFor();
   const [onFabric = "", onCorda = ""] = await lines.allInnerTexts();
   assert.match(onFabric, /^Anchored on the county's channel, block 7, .*\d{4}/);
   assert.match(onCorda, /^Anchored on the courts' network, signed by its notary and members, .*\d{4}/);

@@ -6,16 +6,15 @@ import type { ComponentChildren, Ref, VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
-import { CheckList } from "../../parts/check-list.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
+import { LoadError } from "../../parts/load-error.tsx";
 import { saveFile } from "../../parts/save-file.ts";
 import { describeSigner, isKeyName } from "../../parts/signer-label.ts";
 import { VerdictBanner } from "../../parts/verdict-banner.tsx";
 import { VerdictExplanation } from "../../parts/verdict-explanation.tsx";
 import { VerdictSummary } from "../../parts/verdict-summary.tsx";
-import { VerificationFacts } from "../../parts/verification-facts.tsx";
 import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
@@ -129,6 +128,7 @@ function SaveRevisionButton({
 export function VerificationDetails({ words, subject, result }: Omit<VerificationResultProps, "headingRef">): VNode {
   const { report, basis, record } = result;
   const { facts, checks } = words.verdicts;
+  const { value: code, problem } = useRemote(async () => report && import("./report-details.ts"), String(!report));
   return (
     <>
       <VerdictExplanation result={result} />
@@ -137,10 +137,11 @@ export function VerificationDetails({ words, subject, result }: Omit<Verificatio
           {words.whyNotFound} {result.unchecked?.includes("closed_records") && words.unchecked.closed_records}
         </p>
       )}
-      {report?.statement !== undefined && <VerificationFacts words={facts} report={report} record={record} />}
+      {problem && <LoadError />}
+      {report?.statement && code && <code.VerificationFacts words={facts} report={report} record={record} />}
       <ComparedValues words={words} subject={subject} result={result} />
       {result.gap && <LazyGapNote gap={result.gap} />}
-      {report !== undefined && <CheckList words={checks} checks={report.checks} basis={basis} />}
+      {report && code && <code.CheckList words={checks} checks={report.checks} basis={basis} />}
     </>
   );
 }
