@@ -98,7 +98,7 @@ export async function checkLaterStatements(
   const provenCandidates = candidates.filter(({ verification }) => verification.status === "proven");
   // The same statement may have come both in the proof file and from the notary.
   const statementsByEntry = new Map(provenCandidates.map(({ leafHashHex, statement }) => [leafHashHex, statement]));
-  const laterStatements = [...statementsByEntry.values()];
+  const laterStatements = withoutRepeatedRevocations([...statementsByEntry.values()]);
   const unproven = candidates.find(({ verification }) => verification.status !== "proven");
   // If the notary's answer contains an invalid statement, it does not show that there is no later statement.
   const isAnswered = unknownFeature === undefined && givenResults.every(({ failure }) => failure === undefined);
@@ -117,6 +117,18 @@ export async function checkLaterStatements(
     laterStatements,
     hasUnproven: (unproven ?? unknownFeature) !== undefined,
   };
+}
+
+/**
+ * One revocation of a sealed PDF can take two statements, of which the first has the hash of the unsealed original
+ * (`findOriginalRevocation`). The last one stands for both.
+ */
+function withoutRepeatedRevocations(statements: readonly LaterStatement[]): LaterStatement[] {
+  const isRepeated = ({ kind, issuer, reason, index }: LaterStatement): boolean =>
+    statements.some(
+      (other) => other.index > index && other.kind === kind && other.issuer === issuer && other.reason === reason,
+    );
+  return statements.filter((statement) => statement.kind !== "revokes" || !isRepeated(statement));
 }
 
 /**

@@ -80,8 +80,8 @@ function describeVerdict(
     case "revoked":
       if (decisiveStatement === undefined && relation?.kind !== "revokes")
         return "The instrument is VOID by a court's order.";
-      if (decisiveStatement === undefined)
-        return `This is the revocation of an earlier entry, by ${issuer}: ${relation?.reason}`;
+      // The entry is itself the revocation, which is the only entry of a sealed PDF's original.
+      if (decisiveStatement === undefined) return `The content was revoked by ${issuer}: ${relation?.reason}`;
       return `${subjectText} was registered, and then revoked by ${decisiveStatement.issuer}: ${decisiveStatement.reason}`;
     case "superseded":
       if (extract !== undefined)

@@ -5,6 +5,7 @@ import { useMemo } from "preact/hooks";
 import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
+import { timeLabelOf } from "./later-statement.tsx";
 import { Preview } from "./preview.tsx";
 import { describeSigner, signerLabelOf } from "./signer-label.ts";
 import { Time } from "./time.tsx";
@@ -61,7 +62,7 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
                   <dd>{recordText}</dd>
                 </>
               )}
-              <dt>{facts.existedBy}</dt>
+              <dt>{timeLabelOf(facts, report)}</dt>
               <dd>{report.notAfter === undefined ? facts.noTime : <Time at={report.notAfter.time} />}</dd>
             </dl>
             <p class="buttons">

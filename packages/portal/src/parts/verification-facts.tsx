@@ -6,6 +6,7 @@ import { currentLanguage } from "../language.ts";
 import { isMirror } from "../mirror.ts";
 import type { verdicts } from "../words/en/verdicts.ts";
 import { HashText } from "./hash-text.tsx";
+import { timeLabelOf } from "./later-statement.tsx";
 import { describeSigner, isKeyName } from "./signer-label.ts";
 import { Time } from "./time.tsx";
 
@@ -66,7 +67,8 @@ function describeEnclave(
   return `${words.by(codeName)} ${hardware}${state ? `, ${state}` : ""}`;
 }
 
-function TimeFacts({ words, report: { statement, notAfter, notBefore } }: VerificationFactsProps): VNode {
+function TimeFacts({ words, report }: VerificationFactsProps): VNode {
+  const { statement, notAfter, notBefore } = report;
   return (
     <div class="facts__group">
       <dt>{words.timeHeading}</dt>
@@ -75,7 +77,7 @@ function TimeFacts({ words, report: { statement, notAfter, notBefore } }: Verifi
       ) : (
         <>
           <dd class="facts__main">
-            {words.existedBy} <Time at={notAfter.time} />
+            {timeLabelOf(words, report)} <Time at={notAfter.time} />
           </dd>
           <dd>
             {words.sources[notAfter.source]}

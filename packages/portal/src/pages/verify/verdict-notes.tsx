@@ -3,7 +3,7 @@ import type { PaperStep } from "@attestry/core/client";
 import { listRelevantUnchecked } from "@attestry/core/internal/unchecked";
 import type { VNode } from "preact";
 import { isMirror } from "../../mirror.ts";
-import { LaterStatementNote } from "../../parts/later-statement.tsx";
+import { LaterStatementNote, ownRevocationOf } from "../../parts/later-statement.tsx";
 import { MirrorAge } from "../../parts/mirror-notice.tsx";
 import { describeSigner } from "../../parts/signer-label.ts";
 import { formatIsoDate, Time } from "../../parts/time.tsx";
@@ -51,6 +51,8 @@ function DecidingClaimNotes({ words, result }: VerdictNotesProps): VNode {
   const isRevokedOnMirror = outcome === "issuer_revoked" && result.mirrorAsOf !== undefined;
   const showsContactCaution =
     ["verified", "registered", "issuer_revoked", "incomplete"].includes(outcome) && !isRevokedOnMirror;
+  const ownRevocation = report && outcome === "revoked" && ownRevocationOf(report);
+  const endings = ownRevocation ? [ownRevocation] : report?.later;
   const innerSeals = result.seals?.filter(({ decides }) => !decides) ?? [];
   return (
     <>
@@ -68,8 +70,8 @@ function DecidingClaimNotes({ words, result }: VerdictNotesProps): VNode {
         </p>
       )}
       {ended !== undefined && outcome === "verified" && <p>{words.registeredBefore}</p>}
-      {report?.later.map((later) => (
-        <LaterStatementNote key={later.index} words={words.verdicts} later={later} signer={report.statement?.issuer} />
+      {endings?.map((later) => (
+        <LaterStatementNote key={later.index} words={words.verdicts} later={later} signer={report?.statement?.issuer} />
       ))}
       {innerSeals.some((seal) => !isDamagedSeal(seal)) && <p>{words.seals.madeFrom}</p>}
       {innerSeals.some(isDamagedSeal) && <p class="verdict__caution">{words.seals.damaged}</p>}

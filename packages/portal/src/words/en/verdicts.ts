@@ -319,6 +319,7 @@ export const verdicts = {
     claimed: "Signed",
     claimedBasis: "by the signer’s own clock (not confirmed)",
     existedBy: "Existed by",
+    revokedAsOf: "Revoked as of",
     signedAfter: "Signed after",
     quotes: (size: string, log: string): string =>
       `because it refers to tree size ${size} of the log ${log}, by that log’s clock`,

@@ -316,6 +316,7 @@ export const verdicts: typeof en = {
     claimed: "Firmado el",
     claimedBasis: "según el reloj del firmante: una afirmación",
     existedBy: "Ya existía el",
+    revokedAsOf: "Revocado desde el",
     signedAfter: "Firmado después del",
     quotes: (size: string, log: string): string =>
       `pues cita la bitácora ${log} con ${size} ${size === "1" ? "entrada" : "entradas"}, según el reloj de esa bitácora`,
