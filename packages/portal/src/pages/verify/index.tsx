@@ -32,7 +32,8 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   const query = route.query.toString();
   const link = useMemo(() => linkOf(new URLSearchParams(query)), [query]);
   const verification = useVerification(typeof link === "object" ? link : undefined);
-  const { stage, acceptFiles, cancel, reset, repeat } = verification;
+  const { stage, pendingLink, acceptFiles, cancel, reset, repeat } = verification;
+  const { navigate } = useShell();
   const heading = useRef<HTMLHeadingElement>(null);
   const result = stage.kind === "done" ? stage.result : undefined;
   const container = containerOf(stage);
@@ -41,6 +42,11 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   useEffect(() => {
     if ((result ?? container) !== undefined) heading.current?.focus();
   }, [result, container]);
+
+  const startOver = (): void => {
+    reset();
+    if (link !== undefined) navigate(location.pathname);
+  };
 
   const hasTrustProblem = stage.kind === "idle" && ["trust", "tooNewTrust", "pins"].includes(stage.problem ?? "");
   const trustPanel = (
@@ -62,7 +68,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {isMirror && result === undefined && <MirrorNotice />}
       {stage.kind === "idle" && <p class="intro">{words.intro}</p>}
       {link === "bad" && <Alert isSlim tone="error" text={words.problems.link} />}
-      {typeof link === "object" && stage.kind !== "done" && (
+      {pendingLink !== undefined && stage.kind !== "done" && (
         <Alert tone="info" isStatic heading={words.link.title} text={words.link.text} />
       )}
       <LiveAnnouncement words={words} stage={stage} />
@@ -102,10 +108,10 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
           subject={stage.subject}
           result={stage.result}
           onFiles={acceptFiles}
-          onStartOver={reset}
+          onStartOver={startOver}
         />
       )}
-      {stage.kind === "folder" && <Button label={words.startOver} onClick={reset} />}
+      {stage.kind === "folder" && <Button label={words.startOver} onClick={startOver} />}
     </div>
   );
 }

@@ -27,7 +27,7 @@ interface LoadedProof {
 export interface VerificationSubject {
   readonly file?: HashedFile;
   readonly proof?: LoadedProof;
-  readonly link?: EntryLink;
+  readonly link?: EntryLink | undefined;
   readonly folder?: readonly File[];
 }
 
@@ -57,9 +57,11 @@ export type VerificationStage =
 
 export interface Verification {
   readonly stage: VerificationStage;
+  /** The link whose entry the next file is compared with. Only one file is. */
+  readonly pendingLink: EntryLink | undefined;
   acceptFiles(files: readonly File[]): void;
   cancel(): void;
-  /** Removes the dropped files. */
+  /** Removes the dropped files and the link. */
   reset(): void;
   /** Repeats the verification, after the trust settings have changed. */
   repeat(): void;
@@ -118,6 +120,9 @@ export function useVerification(link: EntryLink | undefined): Verification {
     else setStage({ kind: "folder", container: { documents, view } });
   };
 
+  const waitsForFile = stage.kind === "done" ? isWaitingForFile(stage) : subject.current.file === undefined;
+  const pendingLink = waitsForFile ? subject.current.link : undefined;
+
   const acceptFiles = (files: readonly File[]): void =>
     void run(async (signal) => {
       const classified = await classifyDropped(files, subject.current.proof ? undefined : subject.current.file?.name);
@@ -132,7 +137,8 @@ export function useVerification(link: EntryLink | undefined): Verification {
       const file = classified.file && (await hashWithProgress(classified.file));
       const proof = classified.proof && { name: classified.proof.name, bytes: await readProofBytes(classified.proof) };
       if (signal.aborted) return;
-      await verifySubject(mergeSubjects(subject.current, { ...(file && { file }), ...(proof && { proof }) }), signal);
+      const dropped = { ...(file && { file }), ...(proof && { proof }) };
+      await verifySubject(mergeSubjects({ ...subject.current, link: pendingLink }, dropped), signal);
     });
 
   useEffect(() => {
@@ -144,6 +150,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
 
   return {
     stage,
+    pendingLink,
     acceptFiles,
     cancel: () => {
       abortController.current?.abort();
@@ -151,7 +158,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
     },
     reset: () => {
       abortController.current?.abort();
-      subject.current = link === undefined ? {} : { link };
+      subject.current = {};
       setStage({ kind: "idle" });
     },
     repeat: () => {
@@ -161,6 +168,11 @@ export function useVerification(link: EntryLink | undefined): Verification {
       else setStage((current) => (current.kind === "idle" ? { kind: "idle" } : current)); // the problem may be cured
     },
   };
+}
+
+/** Whether the result is about a proof or a link, and has an entry that a file can be compared with. */
+export function isWaitingForFile({ subject, result }: { subject: VerificationSubject; result: VerifyResult }): boolean {
+  return subject.file === undefined && result.report !== undefined && result.report.verdict !== "invalid";
 }
 
 /**

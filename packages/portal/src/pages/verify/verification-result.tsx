@@ -23,7 +23,7 @@ import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.
 import { headlineOf } from "./headline.ts";
 import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
 import type { CopyOfRecordProps } from "./pdf-related.tsx";
-import type { VerificationSubject } from "./use-verification.ts";
+import { isWaitingForFile, type VerificationSubject } from "./use-verification.ts";
 import { VerdictNotes } from "./verdict-notes.tsx";
 import type { VerifyWords } from "./verify-words.ts";
 
@@ -231,7 +231,7 @@ export interface NextStepsProps extends Omit<VerificationResultProps, "headingRe
 /** The next steps: add what is missing, or check another file. */
 export function NextSteps({ words, subject, result, onFiles, onStartOver }: NextStepsProps): VNode {
   const { file, proof } = subject;
-  const waitsForFile = file === undefined && result.report !== undefined && result.report.verdict !== "invalid";
+  const waitsForFile = isWaitingForFile({ subject, result });
   const waitsForProof = proof === undefined && file !== undefined && result.report === undefined;
   const dropLabels = words.dropMore;
   const otherLabel = waitsForProof ? dropLabels.proof : dropLabels.anotherFile;
