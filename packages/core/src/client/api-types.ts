@@ -461,6 +461,18 @@ export interface Case {
   readonly notes?: Notes;
 }
 
+/** A public instrument that names a record's land */
+export interface ChangedInstrument {
+  readonly register: string;
+  readonly number: string;
+  readonly kindLabel?: {
+    readonly en: string;
+    readonly es: string;
+  };
+  /** Its last change, or that of an instrument that refers to it */
+  readonly entryIndex: number;
+}
+
 /** What one of the notary's checks has found */
 export interface CheckItem {
   /** The check's name, as in `attestry doctor` and the metrics */
@@ -2032,6 +2044,7 @@ export interface RecordStanding {
     readonly entryIndex: number;
     /** ISO 8601 */
     readonly at?: string;
+    readonly instruments?: readonly ChangedInstrument[];
   };
   readonly laterInstruments?: readonly LaterInstrument[];
   /** Only a reader of `laterInstruments` can tell whether it holds. `incomplete` is set too */

@@ -133,7 +133,8 @@ async function fetchRecordStanding(
   const headers = (await options.viewer?.()) ?? {};
   const path = `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}/standing`;
   const ending = v.optional(v.object({ reason: v.string() }));
-  const members = { record: v.literal(record), ended: ending, disputed: ending };
+  const instrumentsChanged = v.optional(v.object({ instruments: v.optional(v.array(v.object({}))) }));
+  const members = { record: v.literal(record), ended: ending, disputed: ending, instrumentsChanged };
   return getJson<RecordStanding>((exchange) => send({ ...exchange, headers }), path, members);
 }
 

@@ -14,19 +14,21 @@ interface StandingDetailsProps {
 }
 
 export function StandingDetails(props: StandingDetailsProps): VNode {
-  const order = props.standing.state === "unknown" ? undefined : props.standing.order;
+  const { standing } = props;
+  const order = standing.state === "unknown" ? undefined : standing.order;
+  const hasInstruments = "laterInstruments" in standing || "changedInstruments" in standing;
   return (
     <>
       <Dates {...props} />
-      {props.standing.laterInstruments && <LazyLaterInstruments {...props} />}
+      {hasInstruments && <LazyInstruments {...props} />}
       {order && <LazyOrderNotes order={order} />}
     </>
   );
 }
 
-function LazyLaterInstruments({ standing, register }: StandingDetailsProps): VNode | null {
+function LazyInstruments(props: StandingDetailsProps): VNode | null {
   const { value: code } = useRemote(() => import("./later-instruments.tsx"), "instruments");
-  return code ? <code.LaterInstruments instruments={standing.laterInstruments} register={register} /> : null;
+  return code ? <code.StandingInstruments {...props} /> : null;
 }
 
 function LazyOrderNotes({ order }: { readonly order: OrderStatus }): VNode | null {

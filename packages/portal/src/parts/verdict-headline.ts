@@ -67,6 +67,7 @@ function isRemoved({ standing, behindSteps = [] }: HeadlineInput): boolean {
 export function standingHeadlineOf({ standing: words }: typeof verdicts, standing: Standing): Headline | undefined {
   if (standing.state === "in_force") return standing.isOnRecord && words.onRecord;
   if (standing.state === "ended" && standing.isMistake) return words.mistake;
+  if (standing.state === "ended" && standing.changedInstruments) return words.outdated;
   if (standing.state !== "unknown") return standing.state === "ended" ? words.ended[standing.reason] : words.disputed;
   const { cause } = standing;
   if (cause === "pending" || cause === "review" || cause === "attachment" || cause === "stored") return words[cause];

@@ -299,13 +299,24 @@ const orderStatusSchema = defineResource(
   },
 );
 
+const changedInstrumentSchema = defineResource("ChangedInstrument", "A public instrument that names a record's land", {
+  register: Type.String(),
+  number: Type.String(),
+  kindLabel: Type.Optional(bilingualSchema),
+  entryIndex: { ...uintSchema, description: "Its last change, or that of an instrument that refers to it" },
+});
+
 export const recordStandingSchema = defineResource("RecordStanding", "What has become of a record", {
   record: Type.String(),
   ended: Type.Optional(endingSchema),
   disputed: Type.Optional(endingSchema),
   instrumentsChanged: Type.Optional(
     Type.Object(
-      { entryIndex: uintSchema, at: Type.Optional(timeSchema) },
+      {
+        entryIndex: uintSchema,
+        at: Type.Optional(timeSchema),
+        instruments: Type.Optional(Type.Array(changedInstrumentSchema)),
+      },
       {
         description: "The instruments that name it have changed, and extracts before this entry are replaced",
       },

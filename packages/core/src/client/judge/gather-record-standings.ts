@@ -126,8 +126,13 @@ function withChangedList(
 ): RecordAnswer | undefined {
   const change = answer?.instrumentsChanged;
   const isExtract = record !== undefined && statement?.contentType === "application/pdf";
-  const isOutdated = change !== undefined && isExtract && (entry?.index ?? -1) < change.entryIndex;
-  return isOutdated ? { ended: { reason: "replaced", ...(change.at && { at: change.at }) }, ...answer } : answer;
+  const extractIndex = entry?.index ?? -1;
+  if (change === undefined || !isExtract || extractIndex >= change.entryIndex) return answer;
+
+  const { at, instruments = [] } = change;
+  const changedInstruments = instruments.filter(({ entryIndex }) => entryIndex > extractIndex);
+  const ended = { reason: "replaced", changedInstruments, ...(at && { at }) } as const;
+  return { ended, ...answer };
 }
 
 /**

@@ -1,6 +1,6 @@
 /** Whether a paper holds today, as `decideStanding` says it (docs/format/standing.md). */
 import type { EndReason } from "../../statement/standing-marks.ts";
-import type { LaterInstrument, OrderStatus } from "../api-types.ts";
+import type { ChangedInstrument, LaterInstrument, OrderStatus } from "../api-types.ts";
 
 /** Why, when and by whom a paper was ended. All but the reason may be unknown, or closed to the reader. */
 export interface Ending {
@@ -17,6 +17,11 @@ export interface Ending {
   readonly lastDay?: string;
   /** The agency recorded the paper, or its record, in error. */
   readonly isMistake?: boolean;
+  /**
+   * For `replaced`: no later version exists, but the instruments that an extract lists have changed. These are the public
+   * ones that are new or changed since the extract, and there may be none.
+   */
+  readonly changedInstruments?: readonly ChangedInstrument[];
   /** For a court's order. */
   readonly order?: OrderStatus;
 }

@@ -155,9 +155,15 @@ function toEnding({
   note,
   lastDay,
   isMistake,
-}: NonNullable<RecordAnswer["ended"]>): Ending {
+  changedInstruments,
+}: NonNullable<RecordAnswer["ended"]> & Pick<Ending, "changedInstruments">): Ending {
   const details = Object.entries({ at, by, instrument, note, lastDay }).filter(([, text]) => typeof text === "string");
-  return { reason: toEndReason(reason), ...Object.fromEntries(details), ...(isMistake === true && { isMistake }) };
+  return {
+    reason: toEndReason(reason),
+    ...Object.fromEntries(details),
+    ...(isMistake === true && { isMistake }),
+    ...(Array.isArray(changedInstruments) && { changedInstruments }),
+  };
 }
 
 /** The ending of a paper that the log shows as withdrawn. The paper's register may know a more exact reason. */

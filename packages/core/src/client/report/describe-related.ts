@@ -12,6 +12,7 @@ function describeStatus(standing: Standing): string {
   if (standing.state === "unknown")
     return standing.cause === "signer" ? "is by a signer who is no longer accepted" : "may have been revoked since";
   if (standing.state === "disputed") return "is DISPUTED";
+  if (standing.changedInstruments !== undefined) return "is OUT OF DATE";
   if (standing.reason === "void" && standing.instrument) return `is ${describeVoid(standing.instrument, "en")}`;
   const verb = standing.reason === "revoked" || standing.reason === "replaced" ? "was" : "is";
   return `${verb} ${standing.reason.toUpperCase()}${standing.note === undefined ? "" : `: ${standing.note}`}`;

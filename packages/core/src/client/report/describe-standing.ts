@@ -1,6 +1,6 @@
 /** Puts a paper's standing into words. */
 import type { EndReason } from "../../statement/standing-marks.ts";
-import type { LaterInstrument, OrderStatus } from "../api-types.ts";
+import type { ChangedInstrument, LaterInstrument, OrderStatus } from "../api-types.ts";
 import type { Ending, Standing, UnknownCause } from "../judge/standing-types.ts";
 
 const endTexts: Readonly<Record<EndReason, string>> = {
@@ -80,9 +80,16 @@ function describeOrder({ service, servedOn, extendedOn, amendedOn, reinstatedOn,
 function describeState(standing: Standing): string | undefined {
   if (standing.state === "unknown") return unknownTexts[standing.cause];
   if (standing.state === "in_force") return standing.lastDay && `It is in force until the end of ${standing.lastDay}.`;
+  if (standing.changedInstruments !== undefined) return describeOutdated(standing.changedInstruments);
   if (standing.state === "ended")
     return `${standing.isMistake ? mistakeText : endTexts[standing.reason]}${describeEnding(standing)}`;
   return `It is disputed. It is on record, but another signer has ${standing.reason} it${describeEnding(standing)} If they wrote it, ask them whether it still counts.`;
+}
+
+function describeOutdated(instruments: readonly ChangedInstrument[]): string {
+  const names = instruments.map(({ kindLabel, number }) => `${kindLabel?.en ?? "Instrument"} ${number}`);
+  const list = names.length === 0 ? "" : `: ${names.join(", ")}`;
+  return `It is out of date. Something was recorded or changed since it was issued${list}. Get a new extract.`;
 }
 
 /** A signer's name and words are quoted, so that they cannot continue the sentence. */

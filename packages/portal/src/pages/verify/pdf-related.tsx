@@ -57,6 +57,7 @@ function describeOriginal({ verdicts }: VerifyWords, { statuses }: typeof en, st
     return `${verdicts.standing.laterInstruments.title}.`;
   if (standing.state === "unknown") return statuses[standing.cause === "signer" ? "issuer_revoked" : "unknown"];
   if (standing.state === "disputed") return verdicts.standing.disputed.sentence;
+  if (standing.changedInstruments) return `${verdicts.standing.outdated.title}.`;
   if (standing.reason === "revoked") return statuses.revoked;
   return standing.reason === "replaced" ? statuses.superseded : verdicts.standing.ended[standing.reason].sentence;
 }

@@ -92,6 +92,7 @@ export const verdicts = {
       sentence: "Disputed: recorded, but another signer revoked or replaced it.",
     },
     mistake: { title: "Recorded in error", sentence: "The agency has withdrawn it. Do not rely on it." },
+    outdated: { title: "Out of date", sentence: "Something was recorded or changed since. Ask for a new extract." },
     removed: { title: notInForce as string, sentence: "The agency has removed its record. Do not rely on it." },
     review: { title: askFirst as string, sentence: "The agency is reviewing its record." },
     onRecord: { title: "On record", sentence: "Recording does not prove ownership or validity." },

@@ -87,6 +87,7 @@ export const verdicts: typeof en = {
     },
     disputed: { title: askFirst, sentence: "En disputa: inscrito, pero otro firmante lo revocó o sustituyó." },
     mistake: { title: "Inscrito por error", sentence: "La agencia lo retiró. No confíe en él." },
+    outdated: { title: "Desactualizado", sentence: "Algo se inscribió o cambió después. Pida un extracto nuevo." },
     removed: { title: notInForce, sentence: "La agencia retiró su inscripción. No confíe en él." },
     review: { title: askFirst, sentence: "La agencia está revisando su inscripción." },
     onRecord: { title: "Inscrito", sentence: "La inscripción no prueba propiedad ni validez." },

@@ -1,5 +1,6 @@
 /** A register that does only what its rules say, such as one of land, births or licenses. */
 
+import type { ChangedInstrument } from "@attestry/core/client";
 import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { isGranted, type RecordState } from "@attestry/core/register";
 import type { RecordReading, RegisterKind, Standing } from "../../model/register-kind.ts";
@@ -41,8 +42,18 @@ async function describeStanding(context: ReadContext, { record, grants }: Record
   if (!isGranted(grants, "parcels")) return {};
 
   const lists = await readParcelIndexes(context, record);
-  const instrumentsChanged = await findInstrumentsChanged(context, record, lists);
+  const change = await findInstrumentsChanged(context, record, lists);
+  const instrumentsChanged = change && { ...change, instruments: listLastChanges(lists) };
   return { ...(instrumentsChanged && { instrumentsChanged }), ...(!lists.isSettled && { incomplete: true }) };
+}
+
+/** Each listed instrument with its last change, so that a verifier can name those that an extract lacks. */
+function listLastChanges({ indexes }: ParcelLists): ChangedInstrument[] {
+  return indexes.flatMap(({ register, instruments }) =>
+    instruments.flatMap(({ number, kindLabel, lastChange }) =>
+      lastChange ? { register, number, ...(kindLabel && { kindLabel }), entryIndex: lastChange.entryIndex } : [],
+    ),
+  );
 }
 
 /**

@@ -43,6 +43,11 @@ test("a parcel and the instruments that name it", { skip: noPdfText }, async (t)
     const context = { trust, pins: { list: () => [], add() {} }, reach: async () => connection };
     return (await judgeContent({ digest: sha256(file), content: contentOf(file) }, context)).standing;
   }
+  async function changesSince(extract: Uint8Array) {
+    const standing = await standingOf(extract);
+    assert.ok(standing.state === "ended");
+    return standing.changedInstruments?.map(({ kindLabel, number }) => `${kindLabel?.en} ${number}`);
+  }
 
   const cleanExtract = await extractOf("1");
   await t.test("an extract without instruments does not say that there are none, and is in force", async () => {
@@ -69,6 +74,7 @@ test("a parcel and the instruments that name it", { skip: noPdfText }, async (t)
   await t.test("a later instrument replaces the extract, and the next extract lists it", async () => {
     const standing = await standingOf(cleanExtract);
     assert.equal(standing.state === "ended" && standing.reason, "replaced");
+    assert.deepEqual(await changesSince(cleanExtract), [`Lien ${lien}`, `Mortgage ${mortgage}`]);
     const extract = await extractOf("1");
     assert.match(textOf(extract), new RegExp(`${lien} +Lien`));
     assert.doesNotMatch(textOf(extract), /WREN/);
@@ -88,7 +94,7 @@ test("a parcel and the instruments that name it", { skip: noPdfText }, async (t)
       { number: lien, standing: "recorded", endedBy: undefined },
       { number: mortgage, standing: "released", endedBy: release },
     ]);
-    assert.equal((await standingOf(extract)).state, "ended");
+    assert.deepEqual(await changesSince(extract), [`Mortgage ${mortgage}`]);
   });
 
   await t.test("an extract is current exactly while its list is", async (t) => {
@@ -118,7 +124,9 @@ test("a parcel and the instruments that name it", { skip: noPdfText }, async (t)
     await record("other", "900", { refers: [loan] });
     const { entries } = await office.staff.record("instruments", loan);
     const ended = entries.flatMap(({ kind, id }) => (kind === "parcel" ? id : []));
+    const listingLoan = await extractOf("2");
     await t.test("a corrected parcel", () => assertAfter("ended", /READ THE LATER/, () => correct(loan, { ended })));
+    assert.deepEqual(await changesSince(listingLoan), [], "an instrument that has left the list is not named");
   });
 
   await t.test(

@@ -152,6 +152,11 @@ export const verdictSchema = Type.Object(
         instrument: Type.Optional(Type.String({ description: "The recorded release, or court order" })),
         note: Type.Optional(Type.String({ description: "The words of the signer who withdrew it" })),
         isMistake: Type.Optional(Type.Boolean({ description: "The agency recorded it in error" })),
+        changedInstruments: Type.Optional(
+          Type.Array(Type.Object({ register: Type.String(), number: Type.String() }, allowsExtraMembers), {
+            description: "Set if an extract's list of instruments is out of date: those that are new or changed since",
+          }),
+        ),
         lastDay: optionalText,
         cause: Type.Optional(Type.String({ description: "Why it is unknown" })),
         isOnRecord: Type.Optional(
