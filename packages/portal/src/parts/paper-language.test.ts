@@ -1,4 +1,4 @@
-// The screen's language reaches no paper. The papers are tested in the server's app/papers.release.test.ts.
+// A checkbox decides whether a paper is translated. The papers are tested in the server's app/papers.release.test.ts.
 import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { test } from "node:test";

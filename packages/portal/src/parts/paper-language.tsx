@@ -1,4 +1,4 @@
-/** Which languages a paper has. It is in English, the office's language, and the screen's language never changes that. */
+/** Which languages a paper has. It is in English, the office's language. A Spanish page adds a translation by default. */
 import { type ComponentChildren, createContext, type VNode } from "preact";
 import { useContext, useState } from "preact/hooks";
 import type { Language } from "../language.ts";
@@ -37,15 +37,15 @@ export function SharedPaperLanguage({ isOffered, children }: SharedPaperLanguage
 }
 
 export function usePaperLanguage(): PaperLanguage {
-  const label = labels[useShell().language];
-  const [hasTranslation, setHasTranslation] = useState(false);
+  const { language: pageLanguage } = useShell();
+  const [hasTranslation = pageLanguage === "es", setHasTranslation] = useState<boolean>();
   const shared = useContext(SharedLanguage);
   if (shared !== undefined) return { language: shared, choice: null };
   return {
     language: hasTranslation ? "es" : "en",
     choice: (
       <p>
-        <Checkbox label={label} isChecked={hasTranslation} onChange={setHasTranslation} />
+        <Checkbox label={labels[pageLanguage]} isChecked={hasTranslation} onChange={setHasTranslation} />
       </p>
     ),
   };

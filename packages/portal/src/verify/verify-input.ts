@@ -36,13 +36,14 @@ export async function verifyInput(
 ): Promise<VerifyResult> {
   const proof = savedProof && (await decodeProof(savedProof));
   const parsedTrustFile = trust.file === undefined ? undefined : parseTrustFile(trust.file);
+  const fetchOption = customFetch && { fetch: customFetch };
   const connectionPromise =
     notary === undefined
       ? undefined
       : reachNotary({
           url: notary,
           viewer: async () => (pass ? { "x-attestry-pass": pass } : {}),
-          ...(customFetch && { fetch: customFetch }),
+          ...fetchOption,
         });
   let pins: readonly Pin[] = trust.pins;
   let keysToPin: LogKeys | undefined;
@@ -84,17 +85,20 @@ export async function verifyInput(
   const pinnedAt = pins.find(({ origin }) => origin === report?.entry?.origin)?.firstSeen;
   const isLogUnknown = report !== undefined && pinnedAt === undefined;
   const isSigned = verdict !== "invalid" && verdict !== "untrusted";
-  const named = report?.statement?.subject.startsWith("register:")
-    ? (await import("./name-register-record.ts")).nameRegisterRecord(report, judged.proof)
-    : undefined;
   const connection = await connectionPromise;
+  const office = connection && judged.contact === "reached" ? { url: connection.url, ...fetchOption } : undefined;
+  const named = report?.statement?.subject.startsWith("register:")
+    ? await (await import("./name-register-record.ts")).nameRegisterRecord(report, judged.proof, office)
+    : undefined;
+  const record = judged.behindSteps?.[0]?.record ?? (report && recordNameOf(report, named?.record));
   const pinBasis = isLogUnknown ? "nothing" : "noted";
   return {
     ...judged,
     basis: parsedTrustFile !== undefined ? "trust_file" : pinBasis,
     pinnedAt: parsedTrustFile === undefined ? pinnedAt : undefined,
-    record: judged.behindSteps?.[0]?.record ?? (report && recordNameOf(report, named?.record)),
+    record,
     registerTitle: named?.registerTitle,
+    inSpanish: record === named?.record ? named?.inSpanish : undefined, // a bare number needs no translation
     recording:
       isSigned && proof && segments
         ? await (await import("./describe-recording.ts")).describeRecording(proof, segments)

@@ -88,6 +88,8 @@ export interface VerifyResult extends Omit<Judged, "warnings"> {
   readonly record?: string | undefined;
   /** For an extract whose history is proven: the title in its register's rules. */
   readonly registerTitle?: string | undefined;
+  /** The names that replace those two on a Spanish page. */
+  readonly inSpanish?: Pick<VerifyResult, "record" | "registerTitle"> | undefined;
   /** Which parts of a recording the file contains, if the proof lists its segments. */
   readonly recording?: RecordingReport | undefined;
   /** How many entries the notary's log has. */

@@ -1,6 +1,9 @@
 /** The values that a credential, or the proof of a guarded row, discloses. */
+import { profileLabelOf } from "@attestry/core/internal/register";
 import { Fragment, type VNode } from "preact";
+import { loadProfiles } from "../../profiles.ts";
 import { useShell } from "../../shell.ts";
+import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { words as en } from "../../words/en/disclosed-values.ts";
 import { words as es } from "../../words/es/disclosed-values.ts";
@@ -19,14 +22,16 @@ function CredentialClaims({
   words: typeof en;
   credential: NonNullable<VerifyResult["credential"]>;
 }): VNode {
-  const { record, version, claims, hidden, binding } = credential;
+  const { register, record, version, claims, hidden, binding } = credential;
+  const { language } = useShell();
+  const { value: [profile] = [] } = useRemote(() => loadProfiles([register]), register);
   return (
     <section>
       <h3>{words.credential.heading(record, version)}</h3>
       <dl class="compared">
         {claims.map(({ name, value }) => (
           <Fragment key={name}>
-            <dt>{name}</dt>
+            <dt>{profileLabelOf(profile, "fields", name, language)}</dt>
             <dd>{typeof value === "boolean" ? words.credential[value ? "yes" : "no"] : String(value)}</dd>
           </Fragment>
         ))}

@@ -104,6 +104,8 @@ test("a citizen starts from the errand", { skip: noScanner }, async (t) => {
     await start();
     await heading(page, "Lucía Díaz");
     const button = "Obtener: Certificado de nacimiento (PDF)";
+    assert.ok(await page.getByLabel("Agregar una traducción al español").isChecked());
+    await page.getByLabel("Agregar una traducción al español").uncheck();
     const certificate = (await save(page.getByRole("button", { name: button, exact: true }))).buffer;
     assert.doesNotMatch(textOf(certificate), /nacimiento/);
     await page.getByLabel("Agregar una traducción al español").check();
