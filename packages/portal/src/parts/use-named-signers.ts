@@ -15,7 +15,7 @@ export function useNamedSigners(result: BoxSubject): NamedSignersState {
   const proof = asksOffice ? (result.proof ?? result.sourceProof) : undefined;
   const { value, problem } = useRemote(
     async () => proof && requestOnce({ notary: serverUrl, proof, language }),
-    JSON.stringify([language, report, asksOffice]),
+    JSON.stringify([language, report?.entry?.origin, report?.entry?.index, asksOffice]),
   );
   return value ?? (proof === undefined || problem !== undefined ? "unchecked" : "checking");
 }

@@ -1,7 +1,6 @@
 /** The summary beside the verdict: signer, record and date, the verified file, and the downloads. */
 
 import type { VNode } from "preact";
-import { useMemo } from "preact/hooks";
 import { isMirror } from "../mirror.ts";
 import { useShell } from "../shell.ts";
 import type { JudgeOutcome, VerifyResult } from "../verify/verify-messages.ts";
@@ -34,7 +33,6 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
   const { language } = useShell();
   const { report, record, outcome, proof } = result;
   const { facts, summary } = words;
-  const checkedAt = useMemo(() => new Date().toISOString(), [result]);
   const caption = captions[outcome];
   const extract = extractOf(report);
   const isOwnEntry = result.behindSteps === undefined; // a step's signer and certificate are not those of its paper
@@ -90,7 +88,7 @@ export function VerdictSummary({ words, result, file, proofName }: VerdictSummar
         {file !== undefined && <Preview words={summary} file={file.content} />}
       </div>
       <p class="on-paper">
-        {summary.checkedOn} <Time at={checkedAt} />, {location.host}.{file && ` ${facts.fileHash}: ${file.hash}`}
+        {location.host}.{file && ` ${facts.fileHash}: ${file.hash}`}
       </p>
     </>
   );

@@ -5,6 +5,7 @@ import { agency } from "../../agency.ts";
 import type { PageProps } from "../../page-props.ts";
 import { AgencyContact } from "../../parts/agency-contact.tsx";
 import { Alert } from "../../parts/alert.tsx";
+import { AskedAt } from "../../parts/asked-at.tsx";
 import { CheckList } from "../../parts/check-list.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
 import { LaterStatementNote } from "../../parts/later-statement.tsx";
@@ -78,11 +79,11 @@ interface EntryResultProps {
 
 function EntryResult({ words, index, state, result, onFiles }: EntryResultProps): VNode | null {
   const { outcome, report, basis, record, ended } = result;
-  const { contents, file, isUserInitiated } = state;
+  const { contents, file, isUserInitiated, answeredAt } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (isUserInitiated) heading.current?.focus(); // the focus moves only after the user has done something
-  }, [isUserInitiated, result]);
+  }, [isUserInitiated, answeredAt]);
   if (report === undefined && result.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(result) ? report?.statement?.relation : undefined;
@@ -112,6 +113,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
         {report?.later.map((later) => (
           <LaterStatementNote key={later.index} words={verdicts} later={later} signer={report.statement?.issuer} />
         ))}
+        <AskedAt time={answeredAt} />
       </VerdictBanner>
       <VerdictSummary words={verdicts} result={result} file={file} proofName={`entry-${index}.proof`} />
       {report?.statement !== undefined && !isScan && (

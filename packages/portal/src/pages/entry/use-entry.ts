@@ -5,20 +5,24 @@ import type { NotaryStatus } from "@attestry/core/client";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { notary } from "../../notary-api.ts";
+import { useAskAgain } from "../../use-ask-again.ts";
+import { useShownResult } from "../../verify/shown-result.ts";
 import { loadTrustInput, savePin } from "../../verify/trust-store.ts";
 import { requestVerification } from "../../verify/verifier.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { type ProofContents, readProofContents } from "./proof-contents.ts";
 
 export interface EntryState {
-  readonly result?: VerifyResult;
+  readonly result?: VerifyResult | undefined;
+  /** When the last request ended, in milliseconds of Unix time. */
+  readonly answeredAt?: number;
   /** The proof's contents; absent without a proof. */
   readonly contents?: ProofContents;
   /** The file that is being read, and the progress. */
   readonly hashing?: { readonly name: string; readonly fraction: number };
   /** The file that the result is about. */
   readonly file?: { readonly content: File; readonly hash: string } | undefined;
-  /** Whether the user asked for this result, by comparing a file or refreshing, rather than by opening the page. */
+  /** Whether the user asked for this result, by comparing a file or refreshing. */
   readonly isUserInitiated?: boolean;
   readonly problem?: "failed" | "unreadable";
 }
@@ -35,14 +39,14 @@ export function useEntry(index: number): EntryView {
   const latestRequest = useRef(0);
 
   const runVerification = useCallback(
-    async (isUserInitiated: boolean, file?: File): Promise<void> => {
+    async (isUserInitiated: boolean, file?: File, knownHash?: string): Promise<void> => {
       latestRequest.current += 1;
       const requestId = latestRequest.current;
       const show = (next: EntryState): void => {
         if (latestRequest.current === requestId) setState(next); // ignored if a later request has replaced this one
       };
-      let hash: string | undefined;
-      if (file !== undefined) {
+      let hash = knownHash;
+      if (file !== undefined && hash === undefined) {
         const onBytes = (bytes: number): void =>
           show({ hashing: { name: file.name, fraction: file.size === 0 ? 1 : bytes / file.size } });
         onBytes(0);
@@ -51,6 +55,7 @@ export function useEntry(index: number): EntryView {
       }
       show({
         ...(await verifyEntry(index, hash)),
+        answeredAt: Date.now(),
         isUserInitiated,
         file: file && hash ? { content: file, hash } : undefined,
       });
@@ -66,8 +71,11 @@ export function useEntry(index: number): EntryView {
     };
   }, [runVerification]);
 
+  const isOld = useAskAgain(state.answeredAt, () => runVerification(false, state.file?.content, state.file?.hash));
+  const result = useShownResult(state.result, isOld);
+
   return {
-    state,
+    state: { ...state, result },
     refresh: () => runVerification(true),
     compare: ([file]) => {
       if (file !== undefined) void runVerification(true, file);

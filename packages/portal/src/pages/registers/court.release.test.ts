@@ -157,7 +157,7 @@ test("protective orders, from the clerk's form to the officer's phone", { skip: 
     await screenshot(desk.page, "court-record-sealed");
     await take("PO-2", "Expunge", [clerk, judge]);
     await phone.open(undefined, second.code);
-    await sees(phone.page, "Not confirmed");
+    await sees(phone.page, "Unknown code");
     await screenshot(phone.page, "court-code-expunged");
     for (const way of ["copy", "original"] as const) {
       await check(second[way]);

@@ -25,6 +25,7 @@ import { NextSteps, VerificationDetails, VerificationResult } from "./verificati
 import type { VerifyWords } from "./verify-words.ts";
 import "../../style/verify.scss";
 import { Alert } from "../../parts/alert.tsx";
+import { AskedAt } from "../../parts/asked-at.tsx";
 import { Button } from "../../parts/button.tsx";
 import { LazyOutdatedTrust } from "../../parts/lazy-outdated-trust.tsx";
 
@@ -39,9 +40,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
   const container = containerOf(stage);
 
   useEffect(preload, []);
-  useEffect(() => {
-    if ((result ?? container) !== undefined) heading.current?.focus();
-  }, [result, container]);
+  useEffect(() => heading.current?.focus(), [stage.kind]); // asking again leaves the stage, and so the focus, as it is
 
   const startOver = (): void => {
     reset();
@@ -79,6 +78,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "checking" && <Progress label={words.checking} fraction={undefined} />}
       {stage.kind === "done" && !container?.documents.length ? (
         <VerificationResult words={words} subject={stage.subject} result={stage.result} headingRef={heading}>
+          <AskedAt time={stage.answeredAt} />
           <LazyOutdatedTrust result={stage.result} onReplaced={repeat} />
           {containerResults}
         </VerificationResult>

@@ -4,6 +4,8 @@ import { AttestryError, isAttestryError } from "@attestry/core";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
+import { standingNow, useAskAgain } from "../../use-ask-again.ts";
+import { useShownResult } from "../../verify/shown-result.ts";
 import { loadTrustInput, savePin } from "../../verify/trust-store.ts";
 import { requestVerification } from "../../verify/verifier.ts";
 import type { EntryLink, VerifyResult } from "../../verify/verify-messages.ts";
@@ -47,12 +49,14 @@ export type VerificationStage =
   | { readonly kind: "checking" }
   /** The file is being compared with the signed recording. */
   | { readonly kind: "comparing"; readonly name: string; readonly bytesRead: number; readonly size: number }
-  | { readonly kind: "folder"; readonly container: Container }
+  | { readonly kind: "folder"; readonly container: Container; readonly answeredAt: number }
   | {
       readonly kind: "done";
       readonly subject: VerificationSubject;
       readonly result: VerifyResult;
       readonly container: Container | undefined;
+      /** In milliseconds of Unix time. */
+      readonly answeredAt: number;
     };
 
 export interface Verification {
@@ -67,6 +71,9 @@ export interface Verification {
   repeat(): void;
 }
 
+/** Checking a file again may read all of it. */
+const maxCheapBytes = 16 * 1024 * 1024;
+
 export function useVerification(link: EntryLink | undefined): Verification {
   const [stage, setStage] = useState<VerificationStage>({ kind: "idle" });
   const subject = useRef<VerificationSubject>({});
@@ -80,12 +87,13 @@ export function useVerification(link: EntryLink | undefined): Verification {
     try {
       await work(controller.signal);
     } catch (error) {
-      if (!controller.signal.aborted) setStage({ kind: "idle", problem: problemOf(error) });
+      if (!controller.signal.aborted) setStage((current) => stageAfterFailure(current, error));
     }
   }, []);
 
-  const verifySubject = useCallback(async (next: VerificationSubject, signal: AbortSignal): Promise<void> => {
-    setStage({ kind: "checking" });
+  /** @param isQuiet leaves the last result on the page until the new one is there */
+  const verifySubject = useCallback(async (next: VerificationSubject, signal: AbortSignal, isQuiet = false) => {
+    if (!isQuiet) setStage({ kind: "checking" });
     const { file, proof, link: entryLink } = next;
     const input = {
       notary: serverUrl,
@@ -95,7 +103,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
       ...(entryLink && { link: entryLink }),
     };
     const onBytes = (bytesRead: number): void => {
-      if (file !== undefined && !signal.aborted)
+      if (file !== undefined && !isQuiet && !signal.aborted)
         setStage({ kind: "comparing", name: file.name, bytesRead, size: file.size });
     };
     const result = await requestVerification(input, { onBytes, signal });
@@ -104,7 +112,8 @@ export function useVerification(link: EntryLink | undefined): Verification {
     const view = result.contents && (await import("./containers.ts"));
     if (signal.aborted) return;
     subject.current = next;
-    setStage({ kind: "done", subject: next, result, container: view && { documents: view.documentsIn(result), view } });
+    const container = view && { documents: view.documentsIn(result), view };
+    setStage({ kind: "done", subject: next, result, container, answeredAt: Date.now() });
   }, []);
 
   const verifyDroppedFolder = async (files: readonly File[], signal: AbortSignal): Promise<void> => {
@@ -117,7 +126,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
     if (signal.aborted) return;
     subject.current = { folder: files };
     if (documents === undefined) setStage({ kind: "idle", problem: "largeFolder" });
-    else setStage({ kind: "folder", container: { documents, view } });
+    else setStage({ kind: "folder", container: { documents, view }, answeredAt: Date.now() });
   };
 
   const waitsForFile = stage.kind === "done" ? isWaitingForFile(stage) : subject.current.file === undefined;
@@ -125,6 +134,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
 
   const acceptFiles = (files: readonly File[]): void =>
     void run(async (signal) => {
+      setStage({ kind: "checking" }); // so that asking again about the last file cannot abort this task
       const classified = await classifyDropped(files, subject.current.proof ? undefined : subject.current.file?.name);
       if (isFolder(files, classified)) return verifyDroppedFolder(files, signal);
       if (classified === undefined) return setStage({ kind: "idle", problem: "many" });
@@ -148,8 +158,23 @@ export function useVerification(link: EntryLink | undefined): Verification {
     return () => abortController.current?.abort();
   }, [link, run, verifySubject]);
 
+  const repeat = (): void => {
+    const { file, proof, link: entryLink, folder } = subject.current;
+    if (folder !== undefined) void run((signal) => verifyDroppedFolder(folder, signal));
+    else if (file ?? proof ?? entryLink) void run((signal) => verifySubject(subject.current, signal));
+    else setStage((current) => (current.kind === "idle" ? { kind: "idle" } : current)); // the problem may be cured
+  };
+
+  // A list of documents is taken off the page while it is checked again. A single result stays.
+  const answer = "answeredAt" in stage ? stage : undefined;
+  const askAgain = (): unknown =>
+    answer?.container ? repeat() : run((signal) => verifySubject(subject.current, signal, true));
+  const isCostly = answer?.container !== undefined || (subject.current.file?.size ?? 0) > maxCheapBytes;
+  const isOld = useAskAgain(answer?.answeredAt, askAgain, isCostly);
+  const result = useShownResult(stage.kind === "done" ? stage.result : undefined, isOld);
+
   return {
-    stage,
+    stage: stage.kind === "done" && result ? { ...stage, result } : stage,
     pendingLink,
     acceptFiles,
     cancel: () => {
@@ -161,12 +186,7 @@ export function useVerification(link: EntryLink | undefined): Verification {
       subject.current = {};
       setStage({ kind: "idle" });
     },
-    repeat: () => {
-      const { file, proof, link: entryLink, folder } = subject.current;
-      if (folder !== undefined) void run((signal) => verifyDroppedFolder(folder, signal));
-      else if (file ?? proof ?? entryLink) void run((signal) => verifySubject(subject.current, signal));
-      else setStage((current) => (current.kind === "idle" ? { kind: "idle" } : current)); // the problem may be cured
-    },
+    repeat,
   };
 }
 
@@ -192,6 +212,12 @@ async function readProofBytes(file: File): Promise<Uint8Array> {
   } catch (cause) {
     throw new AttestryError("USAGE_FILE", "The proof cannot be read.", { cause });
   }
+}
+
+/** If asking again fails, as when the file was moved meanwhile, the last result stays, but no longer says "in force". */
+function stageAfterFailure(stage: VerificationStage, error: unknown): VerificationStage {
+  if (stage.kind !== "done") return { kind: "idle", problem: problemOf(error) };
+  return { ...stage, result: { ...stage.result, standing: standingNow(stage.result.standing, true) } };
 }
 
 function problemOf(error: unknown): VerificationProblem {

@@ -55,6 +55,7 @@ export const words = {
       files === 1 ? "1 file is still being certified" : `${files} files are still being certified`,
     continues: "Certifying continues while you look at this page. Keep this tab open until it is done.",
   },
+  checkedOn: "Checked on",
   problem: {
     unreachable: "The system cannot be reached.",
     mismatch:

@@ -23,7 +23,17 @@ export const words = {
   review: "Under review",
   reviewText: "The court is reviewing its record of this order. The order may be in force. Ask the court.",
   unconfirmed: "Not confirmed",
-  unconfirmedText: "The court’s register gives no answer for this code. The order may still exist.",
+  unconfirmedText: "The court’s system cannot confirm this order right now. The order may be in force. Ask the court.",
+  unknownCode: {
+    title: "Unknown code",
+    sentence:
+      "The court’s register answered, and has no copy with this code. The order may still exist. Ask the court.",
+  },
+  noConnection: {
+    title: "No connection to the court",
+    sentence:
+      "This device has no signal, or the court’s system is down. This says nothing about the order. The page keeps trying. If you cannot wait, call the court.",
+  },
   notServed: "No service is on record.",
   served: (day: string | undefined): string => (day === undefined ? "Served." : `Served on ${day}.`),
   changeNotServed: "No service of the court’s last change is on record.",

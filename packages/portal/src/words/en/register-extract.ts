@@ -11,7 +11,6 @@ export const words = {
   loading: "Asking the register…",
   heading: (number: string): string => `Extract of record ${number}`,
   version: (version: number): string => `version ${version}`,
-  asOf: "Status as of",
   currentAsOf: "Current as of",
   proved: "The agency’s audit trail proves that, and this device has checked the proof.",
   current: {

@@ -276,7 +276,6 @@ export const verdicts = {
     noPreview: "This browser has no preview of this file.",
     enlarge: "Enlarge",
     shrink: "Reduce",
-    checkedOn: "Checked on",
     details: "Details",
   },
   facts: {

@@ -56,6 +56,7 @@ export const words: typeof en = {
       files === 1 ? "Queda 1 archivo por certificar" : `Quedan ${files} archivos por certificar`,
     continues: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
+  checkedOn: "Comprobado el",
   problem: {
     unreachable: "No se puede conectar con el sistema.",
     mismatch:

@@ -26,7 +26,17 @@ export const words: typeof en = {
   reviewText: "El tribunal está revisando la inscripción de esta orden. Puede estar vigente: pregunte al tribunal.",
   unconfirmed: "Sin confirmar",
   unconfirmedText:
-    "El registro del tribunal no da respuesta para este código. Eso no significa que no exista una orden.",
+    "El sistema del tribunal no puede confirmar esta orden ahora. La orden puede estar vigente. Pregunte al tribunal.",
+  unknownCode: {
+    title: "Código desconocido",
+    sentence:
+      "El registro del tribunal respondió y no tiene ninguna copia con este código. Aun así, la orden puede existir. Pregunte al tribunal.",
+  },
+  noConnection: {
+    title: "Sin conexión con el tribunal",
+    sentence:
+      "Este dispositivo no tiene señal, o el sistema del tribunal no funciona. Esto no dice nada sobre la orden. La página sigue intentándolo. Si no puede esperar, llame al tribunal.",
+  },
   notServed: "No consta que fue notificada.",
   served: (day) => (day === undefined ? "Notificada." : `Notificada el ${day}.`),
   changeNotServed: "No consta que el último cambio del tribunal fue notificado.",

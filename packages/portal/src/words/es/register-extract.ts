@@ -11,7 +11,6 @@ export const words: typeof en = {
   loading: "Consultando el registro…",
   heading: (number) => `Extracto de la inscripción ${number}`,
   version: (version) => `versión ${version}`,
-  asOf: "Así consta en el registro el",
   currentAsOf: "Vigente al",
   proved: "El historial de auditoría de la agencia lo demuestra, y este dispositivo comprobó la prueba.",
   current: {

@@ -274,7 +274,6 @@ export const verdicts: typeof en = {
     noPreview: "Este navegador no tiene vista previa de este archivo.",
     enlarge: "Ampliar",
     shrink: "Reducir",
-    checkedOn: "Comprobado el",
     details: "Detalles",
   },
   facts: {

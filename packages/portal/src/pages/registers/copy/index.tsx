@@ -12,10 +12,12 @@ import { encryptedParameter } from "../../../addresses/typed-values.ts";
 import { agency } from "../../../agency.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { AgencyContact } from "../../../parts/agency-contact.tsx";
+import { AskedAt } from "../../../parts/asked-at.tsx";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
-import { useRemote } from "../../../use-remote.ts";
+import { standingNow } from "../../../use-ask-again.ts";
+import { useCurrentAnswer } from "../../../use-current-answer.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestVerification } from "../../../verify/verifier.ts";
 import type { VerifyResult } from "../../../verify/verify-messages.ts";
@@ -55,7 +57,7 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const issued = route.query.get("issued");
   const copy = { register, record: number, issuedAt: issued === null ? undefined : Number(issued) };
-  const { value, problem } = useRemote(
+  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
         loadCounterContext(register, undefined),
@@ -87,11 +89,12 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
       {result && problemOfCode === undefined && (
         <StandingNotice
           words={words.verdicts}
-          standing={result.standing}
+          standing={standingNow(result.standing, isOld)}
           register={register}
           inForce={{ heading: words.current.heading(agencyName), text: words.current.text }}
         >
           {result.standing.state === "in_force" && Number(version) !== record?.version && <p>{words.changed}</p>}
+          <AskedAt time={answeredAt} />
         </StandingNotice>
       )}
       {context && record && problemOfCode !== "unknown" && (

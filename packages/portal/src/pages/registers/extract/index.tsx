@@ -12,9 +12,12 @@ import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 import { encryptedFragmentPrefix } from "../../../addresses/typed-values.ts";
 import type { PageProps } from "../../../page-props.ts";
+import { AskedAt } from "../../../parts/asked-at.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
+import { standingNow } from "../../../use-ask-again.ts";
+import { useCurrentAnswer } from "../../../use-current-answer.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
@@ -144,7 +147,7 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
     .get("code")
     ?.toLowerCase()
     .match(/^[0-9a-f]{12}$/)?.[0];
-  const { value, problem, fetchedAt } = useRemote(
+  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
         loadExtractStatus(register, number, version, fragment !== "", code),
@@ -174,14 +177,14 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
           <p>{words.doubts[doubt].text}</p>
         </Notice>
       )}
-      {pageData && fetchedAt !== undefined && doubt === undefined && (
+      {pageData && doubt === undefined && (
         <ExtractValidity
           words={words}
           status={pageData.status}
-          standing={standing}
+          standing={standing && standingNow(standing, isOld)}
           register={register}
           record={pageData.record}
-          answeredAt={Math.floor(fetchedAt / 1000)}
+          answeredAt={answeredAt}
         />
       )}
       {pageData && freezesLinks(pageData.rules) && standing?.state === "ended" && standing.reason === "replaced" && (
@@ -194,7 +197,9 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
           isUnderReview={standing?.state === "unknown" && standing.cause === "review"}
         />
       )}
-      {pageData?.record && doubt === undefined && <ParcelInstruments register={register} number={number} />}
+      {pageData?.record && doubt === undefined && (
+        <ParcelInstruments key={JSON.stringify(standing)} register={register} number={number} />
+      )}
       {pageData && (
         <>
           <h2>{paperResult === undefined ? words.paper.heading : words.paper.fileHeading}</h2>
@@ -219,34 +224,34 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
 interface ExtractValidityProps extends Pick<ExtractPageData, "status" | "standing" | "record"> {
   readonly words: Words;
   readonly register: string;
-  /** The time of the notary's answer, in seconds of Unix time. */
-  readonly answeredAt: number;
+  /** The time of the notary's answer, in milliseconds of Unix time. */
+  readonly answeredAt: number | undefined;
+}
+
+interface ProvedTimeProps extends Pick<ExtractValidityProps, "words" | "answeredAt"> {
+  readonly record: RegisterRecord;
 }
 
 /**
- * Shows the time of the log's status proof. While that proof is being checked, or if there is none, shows `children`:
- * the time of the notary's answer.
+ * Shows the time of the log's status proof, or else that of the notary's answer. Only the first answer is proved, since
+ * a new status proof can add an entry to the log.
  */
-function ProvedTime({ words, record, children }: { words: Words; record: RegisterRecord; children: VNode }): VNode {
+function ProvedTime({ words, record, answeredAt }: ProvedTimeProps): VNode {
+  const firstAnsweredAt = useRef(answeredAt).current;
   const { register, number, steps } = record;
   const lastEntry = steps.at(-1)?.entryIndex ?? 0;
   const fetchProvedTime = (): Promise<number | undefined> =>
     requestStatusProof({ notary: location.origin, trust: loadTrustInput(), register, record: number, lastEntry });
   const { value: time } = useRemote(fetchProvedTime, `${register} ${number} ${lastEntry}`);
-  if (time === undefined) return children;
+  if (time === undefined || answeredAt !== firstAnsweredAt) return <AskedAt time={answeredAt} />;
   return (
-    <p>
+    <p data-asked>
       {words.currentAsOf} <Time at={time} />. {words.proved}
     </p>
   );
 }
 
 function ExtractValidity({ words, status, standing, register, record, answeredAt }: ExtractValidityProps): VNode {
-  const asOfLine = (
-    <p>
-      {words.asOf} <Time at={answeredAt} />
-    </p>
-  );
   if (status === undefined || standing === undefined)
     return (
       <Notice tone="caution" heading={words.unknown.heading}>
@@ -265,11 +270,9 @@ function ExtractValidity({ words, status, standing, register, record, answeredAt
         inForce={isOnRecord ? undefined : words.current}
       >
         {isInForce && record !== undefined ? (
-          <ProvedTime words={words} record={record}>
-            {asOfLine}
-          </ProvedTime>
+          <ProvedTime words={words} record={record} answeredAt={answeredAt} />
         ) : (
-          asOfLine
+          <AskedAt time={answeredAt} />
         )}
       </StandingNotice>
       {laterSteps.length > 0 && <h2>{words.registeredSince}</h2>}

@@ -1,16 +1,19 @@
 /** The page behind the QR code of an order's certified copy. An officer needs only the phone's first screen. */
+import type { AttestryError } from "@attestry/core";
 import { choiceLabel, profileLabelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { AgencyContact } from "../../../parts/agency-contact.tsx";
+import { AskedAt } from "../../../parts/asked-at.tsx";
 import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { OrderNotes } from "../../../parts/order-notes.tsx";
-import { orderHeadlineOf, useOrderWords } from "../../../parts/order-words.ts";
-import { appearanceOf } from "../../../parts/verdict-headline.ts";
+import { type OrderWords, orderHeadlineOf, useOrderWords } from "../../../parts/order-words.ts";
+import { appearanceOf, type Headline } from "../../../parts/verdict-headline.ts";
 import { loadProfiles } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
-import { useRemote } from "../../../use-remote.ts";
+import { useCurrentAnswer } from "../../../use-current-answer.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestVerification } from "../../../verify/verifier.ts";
+import type { VerifyResult } from "../../../verify/verify-messages.ts";
 import { Notice } from "../notice.tsx";
 
 interface OrderAnswerProps {
@@ -24,12 +27,17 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
   const { language } = useShell();
   const { words, formatDay } = useOrderWords();
   const copy = { register, record: number, order: code };
-  const { value: result, problem } = useRemote(
-    () => requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
+  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
+    () =>
+      Promise.all([
+        requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
+        loadProfiles([register]),
+      ]),
     code,
   );
-  const { value: [profile] = [] } = useRemote(() => loadProfiles([register]), register);
-  const standing = result?.standing ?? (problem && ({ state: "unknown", cause: "unanswered" } as const));
+  const [result, [profile] = []] = value ?? [];
+  const lastStanding = result?.standing ?? (problem && ({ state: "unknown", cause: "unanswered" } as const));
+  const standing = isOld ? undefined : lastStanding;
   // Anybody can write any number into the address, so the page shows only the one that the register gives.
   const steps = result?.verdict === "verified" ? (result.behindSteps ?? []) : [];
   const step = steps.findLast(({ record }) => record === number) ?? steps.at(-1);
@@ -37,7 +45,8 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
     label: profileLabelOf(profile, "fields", name, language),
     value: name === "entered-on" ? formatDay(value) : choiceLabel(profile, name, value, language),
   }));
-  const headline = standing && orderHeadlineOf(words, standing, formatDay);
+  const headline =
+    standing && (failureHeadlineOf(words, result, problem) ?? orderHeadlineOf(words, standing, formatDay));
   return (
     <div class="registers answer" data-standing={standing?.state}>
       <h1>
@@ -53,6 +62,7 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
               </p>
             )}
             {standing.state !== "unknown" && standing.order && <OrderNotes order={standing.order} />}
+            <AskedAt time={answeredAt} />
           </Notice>
         ) : (
           <p>{words.loading}</p>
@@ -72,4 +82,16 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
       <AgencyContact />
     </div>
   );
+}
+
+/** Why there is no answer about the order. An officer must be able to tell a dead zone from a forged copy. */
+function failureHeadlineOf(
+  words: OrderWords,
+  result: VerifyResult | undefined,
+  problem: AttestryError | undefined,
+): Headline | undefined {
+  if (result?.verdict === "not_found") return words.unknownCode;
+  // Without a network, the verifier itself may fail to load.
+  const isUnreachable = result?.contact === "unreachable" || problem?.code === "FATAL_INTERNAL";
+  return isUnreachable && result?.standing.state !== "ended" ? words.noConnection : undefined;
 }

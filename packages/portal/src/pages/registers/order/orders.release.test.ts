@@ -135,7 +135,7 @@ test("protective orders, from their entry to their expiry or expungement", async
   await phone.getByText("1 record").waitFor();
   await screenshot(phone, "order-search");
   await take("PO-2", "Expunge", {}, clerk, judge);
-  await scan(second.copy, "Not confirmed", "The order may still exist.");
+  await scan(second.copy, "Unknown code", "The order may still exist.");
   assert.doesNotMatch((await phone.locator("main").textContent()) ?? "", /Quenby|PO-2/);
 
   lateMs = 0;
