@@ -202,10 +202,10 @@ async function checkStatus(agency: Agency): Promise<void> {
 async function checkProof(agency: Agency): Promise<void> {
   const file = agency.proofs.at(-1);
   if (file === undefined) return;
-  const plain = await attestry(agency, "verify", file);
+  const plain = await attestry(agency, "verify", file, "--genuine");
   assert.equal(plain.code, 0, plain.stdout);
   assert.doesNotMatch(plain.stdout, /It (is|was) in force/);
-  assert.notEqual((await attestry(agency, "verify", file, "--in-force")).code, 0, "a row is reported as in force");
+  assert.notEqual((await attestry(agency, "verify", file)).code, 0, "a row is reported as in force");
 }
 
 async function checkPromises(agency: Agency): Promise<void> {

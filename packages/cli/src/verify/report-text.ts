@@ -1,6 +1,6 @@
 /** Formats a verdict as text for a terminal. */
 import { defaultSubject, encodeHex, type Verdict } from "@attestry/core";
-import type { UnknownCause } from "@attestry/core/client/judge";
+import type { Ending, UnknownCause } from "@attestry/core/client/judge";
 import { describeParticulars, missingProofAdvice } from "@attestry/core/internal/report";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -49,13 +49,18 @@ function caveatLabelOf(report: FileReport): string | undefined {
   return isRevocationUnchecked(report) ? notCheckedLabel : caveatLabels[standing.cause];
 }
 
+/** An extract whose list of instruments has changed has no later version, so it is not called replaced. */
+export function nameEnding({ reason, changedInstruments }: Ending): string {
+  return changedInstruments === undefined ? reason : "out of date";
+}
+
 /** A paper that has ended is named by the reason alone, whatever its verdict. */
 function verdictLabelOf(report: FileReport, question: Question): string {
   const { verdict, standing, isGenuine, ownEntry, ownProof, segments } = report;
   if (verdict === "altered" && segments?.isRemux) return "ANOTHER CONTAINER";
   if ((ownEntry ?? ownProof) !== undefined) return "HAS ANOTHER PROOF";
   if (standing.state === "ended" || standing.state === "disputed") {
-    const word = (standing.state === "ended" ? standing.reason : standing.state).toUpperCase();
+    const word = (standing.state === "ended" ? nameEnding(standing) : standing.state).toUpperCase();
     return isGenuine && (verdict === "verified" || question === "genuine") ? `genuine, but ${word}` : word;
   }
   if (standing.state === "unknown" && standing.cause === "stored") return "stored, not certified";
@@ -247,7 +252,8 @@ function detailRowsOf(report: FileReport): Row[] {
     const caution = notAfter.independent ? "" : " (no independent witness of the time)";
     const ownClock = report.vouchedBy?.time === "nobody" ? "the clock of an unknown notary" : "the notary's own clock";
     const clock = notAfter.source === "log" ? ownClock : `${notAfter.basis}${caution}`;
-    rows.push(["existed by", `${formatUtcTime(notAfter.time)}, by ${clock}`]);
+    const name = statement?.relation?.kind === "revokes" ? "revoked as of" : "existed by";
+    rows.push([name, `${formatUtcTime(notAfter.time)}, by ${clock}`]);
   }
   if (report.verdict === "verified" && entry !== undefined) rows.push(["ledger", describeLedger(report)]);
   if (notBefore !== undefined && statement?.after !== undefined) {

@@ -7,7 +7,7 @@ import type { ExitCode } from "../command.ts";
 import { formatUtcTime } from "../terminal/format-time.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import type { FileReport, Question } from "./judge-exhibit.ts";
-import { isRevocationUnchecked, notCheckedLabel } from "./report-text.ts";
+import { isRevocationUnchecked, nameEnding, notCheckedLabel } from "./report-text.ts";
 
 export interface VerifySummary {
   /** @param report undefined for a file that could not be read */
@@ -61,7 +61,7 @@ function* caveatsOf(
   { vouchedBy, checks, currentAsOf, standing }: FileReport,
   hasTrustFile: boolean,
 ): Generator<string> {
-  if (standing.state === "ended") yield `the document is NOT IN FORCE: it is ${standing.reason}.`;
+  if (standing.state === "ended") yield `the document is NOT IN FORCE: it is ${nameEnding(standing)}.`;
   if (standing.state === "unknown" && standing.cause === "stored")
     yield "the proof shows that the file was stored, not that it was certified.";
   if (standing.state === "disputed") yield "the document is DISPUTED.";

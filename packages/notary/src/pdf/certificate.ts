@@ -129,7 +129,8 @@ function buildNotices(
       boxes.push(...voidNoticesOf(standing.instrument, language));
     else {
       const tone = standing.reason === "replaced" ? "warn" : "bad";
-      boxes.push({ tone, heading: messages.ended.headings[standing.reason], text: messages.ended.text });
+      const ending = standing.changedInstruments === undefined ? standing.reason : "outdated";
+      boxes.push({ tone, heading: messages.ended.headings[ending], text: messages.ended.text });
     }
   }
   if (relation !== undefined) {

@@ -9,7 +9,7 @@ export interface CertificateMessages {
   readonly inForce: { readonly heading: string; readonly text: (time: string) => string };
   readonly unconfirmed: { readonly heading: string; readonly text: string };
   readonly incomplete: { readonly heading: string; readonly text: string };
-  readonly ended: { readonly headings: Readonly<Record<EndReason, string>>; readonly text: string };
+  readonly ended: { readonly headings: Readonly<Record<EndReason | "outdated", string>>; readonly text: string };
   readonly disputed: { readonly heading: string; readonly text: string };
   readonly notKnown: { readonly heading: string; readonly text: string };
   readonly stored: { readonly heading: string; readonly text: string };

@@ -21,6 +21,7 @@ export const en: CertificateMessages = {
     headings: {
       revoked: "Revoked",
       replaced: "Replaced",
+      outdated: "Out of date",
       expired: "Expired",
       void: "Void",
       released: "Released",

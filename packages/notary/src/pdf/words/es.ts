@@ -21,6 +21,7 @@ export const es: CertificateMessages = {
     headings: {
       revoked: "Revocado",
       replaced: "Sustituido",
+      outdated: "Desactualizado",
       expired: "Vencido",
       void: "Nulo",
       released: "Cancelado",
