@@ -41,9 +41,9 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
       assert.equal(originOf(text, updatedText)?.pendingRules, undefined, "it is offered once");
     }
 
-    const lastRules = parseRules(releasedRules[0]?.text ?? shipped.rules);
-    const updatedRules = { ...today, steps: { ...today.steps, ...undoStepsIn(lastRules.steps) } };
-    for (const { text: released } of releasedProfiles) {
+    for (const { version, text: released } of releasedProfiles) {
+      const itsRules = parseRules(releasedRules.find((rules) => rules.version <= version)?.text ?? shipped.rules);
+      const updatedRules = { ...today, steps: { ...today.steps, ...undoStepsIn(itsRules.steps) } };
       const profile = parseProfile(
         withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, updatedRules),
       );
