@@ -13,11 +13,12 @@
  * 6. 0.5.0, at http://localhost:18738: land, and instruments with the imported deed 1987-1. Their feed has taken one night,
  *    with the deed 101. Both were recorded on a day without a time.
  * 7. 0.6.0, at http://localhost:18738: land, and instruments whose feed publishes only proofs and has taken the deed 101.
+ * 8. 0.7.0, at http://localhost:18738: land, and the certificate of an entry that was revoked afterward.
  */
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
 
-export const releasedFormats = [1, 2, 3, 4, 5, 6, 7] as const;
+export const releasedFormats = [1, 2, 3, 4, 5, 6, 7, 8] as const;
 export type ReleasedFormat = (typeof releasedFormats)[number];
 
 /** @returns the data folder, `notary` in the given folder */

@@ -10,7 +10,7 @@ import { eventually } from "../../../../ledger/test-kit/chain.ts";
 import { startMailServer } from "../../../../notary/test-kit/mail.ts";
 import { noPdfText, officeAt, paper, textOf } from "../../../../registers/test-kit/counter.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
-import { startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
+import { postJson, startTestServer, temporaryFolder, trustIn } from "../../../test-kit/notary.ts";
 
 interface Content {
   readonly verdicts: Readonly<Record<string, string>>;
@@ -48,6 +48,11 @@ const contents: Readonly<Record<ReleasedFormat, Content>> = {
     publicUrl: "http://localhost:18738",
   },
   7: {
+    verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
+    held: "held.txt",
+    publicUrl: "http://localhost:18738",
+  },
+  8: {
     verdicts: { "deed-1.txt": "verified", "deed-2.txt": "revoked" },
     held: "held.txt",
     publicUrl: "http://localhost:18738",
@@ -147,4 +152,13 @@ test("a feed of 0.6.0 that publishes only proofs keeps its records from the publ
 
   assert.equal((await staff.record("instruments", "101")).number, "101");
   await assert.rejects(anybody.record("instruments", "101"), { code: "NOT_FOUND" });
+});
+
+test("a certificate of 0.7.0 is revoked with its entry", async (t) => {
+  const folder = temporaryFolder(t);
+  const server = await startTestServer(t, { data: unpackReleased(8, folder), publicUrl: "http://localhost:18738" });
+  const pdf = readFileSync(join(folder, "files/deed-2-certificate.pdf"), "base64");
+
+  const answer = await (await server.fetch("/v1/verify/pdf", postJson({ pdf }))).json();
+  assert.partialDeepStrictEqual(answer, { isReliable: false, verdict: "revoked" });
 });
