@@ -65,7 +65,6 @@ suite("@attestry/core, packed and installed alone", { skip: offline ?? false }, 
   });
 
   for (const [name, path, ...args] of [
-    ["Node 24.0", "older/node_modules/node-24.0/bin/node", "--no-warnings"],
     ["Deno", "runtimes/node_modules/@deno/linux-x64-glibc/deno", "run", "--no-prompt", "--cached-only"],
     ["Bun", "runtimes/node_modules/@oven/bun-linux-x64/bin/bun", "run", "--no-install"],
   ] as const) {

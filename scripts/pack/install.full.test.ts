@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { type ChildProcess, execFileSync, type SpawnSyncReturns, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { existsSync, readdirSync, readFileSync, readlinkSync, symlinkSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, readlinkSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { type AddressInfo, createServer } from "node:net";
 import { delimiter, dirname, join } from "node:path";
@@ -11,6 +11,7 @@ import { pathToFileURL } from "node:url";
 import { build } from "rolldown";
 import { checkCameraStory, readCameraCommand } from "../../packages/cli/test-kit/camera-example.ts";
 import { followPages, tutorialData } from "../../packages/cli/test-kit/follow-page.ts";
+import { checkRefusesOldNode } from "../../packages/cli/test-kit/old-node.ts";
 import { skipUnlessRelease } from "../../packages/core/test-kit/runs.ts";
 import { openBrowser } from "../../packages/portal/test-kit/launch.ts";
 import { goLive } from "./go-live.ts";
@@ -37,6 +38,7 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
     assert.deepEqual(findUnlisted(root, join(folder, "node_modules/attestry")), []);
     checkTypes(folder);
     asksForAddOns(folder);
+    checkRefusesOldNode(join(folder, "node_modules/attestry/dist/main.js"), folder);
     // The gate follows the tutorial and runs the camera from the clone.
     await t.test(
       "the examples run after the tutorial, and obey the proxy variables",
@@ -55,16 +57,6 @@ suite("attestry, installed in an empty folder", { skip: offline ?? false }, () =
       const [browser, home] = [await openBrowser(t), createEmptyProject(t)];
       if (browser)
         await goLive(browser, createLocalMachine(join(folder, "node_modules/.bin/attestry"), home, environment(home)));
-    });
-    const node24 = join(root, ".nodes/older/node_modules/node-24.15/bin");
-    const skip = skipUnlessRelease() || (!existsSync(node24) && "Node 24 is not here: .ci/tools gets it");
-    await t.test("on Node 24, without the pinned runtime", { skip }, async (t) => {
-      const home = createEmptyProject(t);
-      symlinkSync(join(folder, "node_modules"), join(home, "node_modules"));
-      const PATH = `${node24}${delimiter}${process.env["PATH"]}`;
-      await works(home, { ...environment(home), PATH, XDG_CACHE_HOME: join(home, "cache") });
-      const downloaded = readdirSync(join(home, "cache/attestry")).filter((name) => name.startsWith("node-"));
-      assert.deepEqual(downloaded, []);
     });
   });
 
@@ -93,7 +85,8 @@ function environment(folder: string): NodeJS.ProcessEnv {
   return { ...envWithoutNpm(), HOME: folder, XDG_CACHE_HOME: cache, ATTESTRY_DATA: join(folder, "data") };
 }
 
-async function works(folder: string, env = environment(folder)): Promise<void> {
+async function works(folder: string): Promise<void> {
+  const env = environment(folder);
   await using running = new AsyncDisposableStack(); // the notary stops before its folder is removed
   const server = await startNotary(running, folder, env);
   const page = await (await fetch(server)).text();

@@ -19,9 +19,7 @@ import { isLaterRelease, nodeFileName } from "./choose-node.mjs";
 import { becomeNode, environmentFor, optionsFor, preferShell } from "./launch.mjs";
 
 const here = dirname(fileURLToPath(import.meta.url));
-const [major, minor] = process.versions.node.split(".").map(Number);
-// In earlier versions, SQLite's binding stores some empty blobs as NULL.
-const isRecent = major >= 26 || (major === 25 && minor >= 9) || (major === 24 && minor >= 15);
+const isRecent = Number.parseInt(process.versions.node, 10) >= 26;
 
 const platform = `${process.platform}-${process.arch}`;
 /** The pinned version. Undefined on a platform for which Node has no package. */
@@ -57,7 +55,7 @@ function pinnedNode() {
   }
   if (existsSync(executable)) return executable;
   console.error(
-    `attestry: Node ${version} could not be downloaded. Install it yourself, or check the network and try again.`,
+    `attestry: Node ${version} could not be downloaded. Install the latest Node 26, or check the network and try again.`,
   );
   process.exit(3);
 }

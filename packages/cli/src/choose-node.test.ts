@@ -1,9 +1,10 @@
 // Which Node the launchers start. Each Node is a script that says its name.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
-import { cpSync, mkdirSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { checkRefusesOldNode, oldNodeOptions } from "../test-kit/old-node.ts";
 import { temporaryHome } from "../test-kit/program.ts";
 
 const cliFolder = join(import.meta.dirname, "..");
@@ -34,6 +35,7 @@ function createMachine(t: TestContext, pinnedVersion: string) {
   writeNode(`.cache/attestry/node-26.10.0-${platform}/bin`, "outdated", "26.10.0");
   const env = { HOME: home, PATH: `${home}/node_modules/.bin:${home}/no node:${home}/own node:/usr/bin:/bin` };
   return {
+    home,
     installNode: (version: string) => writeNode("own node", "machine", version),
     start: (launcher: string, ...args: string[]) =>
       spawnSync(launcher.endsWith("js") ? process.execPath : "sh", [join(home, launcher), ...args], {
@@ -73,4 +75,20 @@ test("a Node that lacks patches still runs the package, but a service is not ins
   assert.match(startWithPin(laterVersion, "service", "install"), /may lack security fixes/);
   assert.equal(startWithPin(laterVersion, "verify"), "");
   assert.equal(startWithPin(process.versions.node, "service", "install"), "");
+});
+
+test("on a Node before 26, the package starts the pinned Node, and refuses if it cannot get that", (t) => {
+  const { home } = createMachine(t, "26.15.2");
+  const args = [...oldNodeOptions, join(home, "dist/start.js"), "up"];
+  const start = () => spawnSync(process.execPath, args, { env: { HOME: home, PATH: "" }, encoding: "utf8" });
+  assert.equal(start().stdout, "pinned\n");
+
+  rmSync(join(home, ".cache"), { recursive: true });
+  const { status, stdout, stderr } = start();
+  assert.deepEqual([status, stdout], [3, ""]);
+  assert.match(stderr, /Node v25\.9\.0 is too old.*Install the latest Node 26/s);
+});
+
+test("on a Node before 26, a server that is started without a launcher refuses before it creates its folder", (t) => {
+  checkRefusesOldNode(join(cliFolder, "src/main.ts"), temporaryHome(t));
 });

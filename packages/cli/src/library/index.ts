@@ -159,8 +159,8 @@ export function vouch(changes: readonly VouchedChange[], options: VouchOptions):
 
 /** Whatever goes wrong, the promise is rejected with an `AttestryError`. */
 async function runLibraryCall<Options, T>(options: Options, run: (copy: Options) => Promise<T>): Promise<T> {
-  if (Number.parseInt(process.versions.node, 10) < 24)
-    throw new AttestryError("USAGE", `The library needs Node 24 or later, and this is ${process.versions.node}.`);
+  if (Number.parseInt(process.versions.node, 10) < 26)
+    throw new AttestryError("USAGE", `The library needs Node 26 or later, and this is ${process.versions.node}.`);
   try {
     return await run(copyOptions(options));
   } catch (error) {
