@@ -84,18 +84,17 @@ test("the README's three figures are those of the page on performance", () => {
 
 /** Files whose paths of pages are not today's. */
 const filesWithOtherPaths = [
-  "packages/ledger/contracts/Attestry.sol", // the compiler hashes its comments into each contract that imports it
+  "packages/cli/src/service/installed-unit.ts", // the first line of a stored unit
+  "packages/cli/src/service/systemd-manager.test.ts", // the same
   "packages/portal/src/manual.test.ts", // invented pages
   "scripts/test/affected-tests.test.ts", // invented pages
 ];
-/** `service install` recognizes released units by these words. */
-const unitMarker = "# Set up as in docs/deploy.md.";
 
 test("each page and heading that a message, comment or deployment file names exists", () => {
   const missing = files
     .filter((file) => !filesWithOtherPaths.includes(file))
     .flatMap((file) => {
-      const text = read(file).replace(unitMarker, "");
+      const text = read(file);
       return [...text.matchAll(/(?<!\w|\w\/)(docs\/[\w/-]+\.md)(?:#([\w-]+))?/g)]
         .filter(
           ([, page = "", heading]) => !existsSync(join(root, page)) || (heading && !anchorsOf(page).includes(heading)),

@@ -101,9 +101,6 @@ test("the manual is loaded when asked for, and its search, links, anchors and pi
     .first()
     .evaluate((image: HTMLImageElement) => image.decode());
   await look(page, "manual-phone");
-  await page.goto(`${server.url}/manual/office-recovery?lang=en#make-the-recovery-key`);
-  await page.locator("#create-the-recovery-key:focus").waitFor();
-  assert.equal(page.url(), `${server.url}/manual/keys?lang=en#create-the-recovery-key`);
   await page.goto(`${server.url}/manual/nothing`);
   await heading(page, "The manual has no such page");
 });

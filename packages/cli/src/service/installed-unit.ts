@@ -7,8 +7,8 @@ import type { InstalledService } from "./service-manager.ts";
 import type { SystemdLayout } from "./systemd-layout.ts";
 import { unitMarker } from "./systemd-unit.ts";
 
-/** The first words of the units in deploy/systemd. Released units have them, so the old path must stay. */
-const copiedUnitMarker = "# Set up as in docs/deploy.md.";
+/** The first words of an installed copy of a unit in deploy/systemd. */
+const copiedUnitMarkers = ["# Copied from Attestry's deploy/systemd.", "# Set up as in docs/deploy.md."];
 
 export interface InstalledUnit extends InstalledService {
   readonly environmentFile: string | undefined;
@@ -20,7 +20,7 @@ export interface InstalledUnit extends InstalledService {
 export function readInstalledUnit({ unitPath, unitsFolder, tlsFolder }: SystemdLayout): InstalledUnit | undefined {
   if (!existsSync(unitPath)) return undefined;
   const text = readFileSync(unitPath, "utf8");
-  const isCopied = text.startsWith(copiedUnitMarker);
+  const isCopied = copiedUnitMarkers.some((marker) => text.startsWith(marker));
   const settingOf = (key: string): string | undefined => new RegExp(`^${key}=(.*)$`, "m").exec(text)?.[1];
   const environmentFile = settingOf("EnvironmentFile");
   const variablesPath = environmentFile?.replace(/^-/, "") ?? "";

@@ -92,6 +92,13 @@ test("a unit from deploy/systemd is taken over with its options and backups; ano
   assert.throws(() => manager.planRemoval("attestry"), /written by hand/);
 });
 
+test("a copied unit whose first line cites docs/deploy.md is taken over too", async (t) => {
+  const { data, write, install } = createMachine(t);
+  const lines = ["# Set up as in docs/deploy.md.", "[Service]", `ExecStart=attestry up --data ${data} --no-ledger`];
+  write("etc/systemd/system/attestry.service", lines.join("\n"));
+  assert.match(await install(), /^ExecStart=.* --no-ledger/m);
+});
+
 test("a path that the account cannot use is refused while the installed service still runs", async (t) => {
   let isDenied = false;
   const { root, calls, write, install } = createMachine(t, (line) =>

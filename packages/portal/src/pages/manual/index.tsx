@@ -1,7 +1,7 @@
 /** The page `manual`: Attestry's documents, which the build put beside the portal, and a search in them. */
 import { AttestryError } from "@attestry/core";
 import { type ComponentChild, h, type VNode } from "preact";
-import { useEffect, useMemo, useState } from "preact/hooks";
+import { useEffect, useState } from "preact/hooks";
 import type { PageProps } from "../../page-props.ts";
 import { TextField } from "../../parts/field.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
@@ -9,7 +9,6 @@ import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { words as en } from "../../words/en/manual.ts";
 import { filesPath, type ManualNode, type ManualPage, pageHref, sectionsOf } from "./manual-content.ts";
-import { findPlace } from "./old-addresses.ts";
 import { searchManual } from "./search-manual.ts";
 import "../../style/manual.scss";
 import { SubmitButton } from "../../parts/button.tsx";
@@ -31,26 +30,16 @@ export function Page({ words, route }: PageProps<Words>): VNode {
   const { value: pages, problem } = useRemote(fetchPages, "manual");
   const query = route.query.get("q")?.trim() ?? "";
   const name = route.params["name"]?.replace(/\/$/, "") ?? "";
-  // Found once for each navigation, since the effect replaces the hash of an old address.
-  const place = useMemo(
-    () => (pages && query === "" ? findPlace(pages, name, anchorOf(location.hash)) : undefined),
-    [pages, route],
-  );
-  const page = place?.page;
+  const page = query === "" ? pages?.find((candidate) => candidate.name === name) : undefined;
 
   useEffect(() => {
-    if (place === undefined) return;
-    if (place.hasMoved) {
-      const url = new URL(pageHref(place.page.name, place.anchor), location.href);
-      url.search = location.search;
-      history.replaceState(history.state, "", url);
-    }
+    if (page === undefined) return;
     // Scrolls to the URL's anchor here, since the browser looked for it before the text had loaded.
-    const heading = document.getElementById(place.anchor);
+    const heading = document.getElementById(anchorOf(location.hash));
     heading?.setAttribute("tabindex", "-1");
     heading?.scrollIntoView();
     heading?.focus();
-  }, [place]);
+  }, [page, route]);
 
   const fallbackTitle = pages ? words.missing : words.title;
   return (

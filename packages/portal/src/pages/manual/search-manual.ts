@@ -1,7 +1,6 @@
 /** Searches the manual's sections, in the browser. */
 import MiniSearch from "minisearch";
 import { findElements, type ManualPage, pageHref, sectionsOf, textOf } from "./manual-content.ts";
-import { aliasPageName } from "./old-addresses.ts";
 import { createSpeller, type Speller } from "./spelling.ts";
 import { everydayWords, synonymsOf, termsOf, wordsOf } from "./terms.ts";
 
@@ -65,7 +64,7 @@ const indexes = new WeakMap<readonly ManualPage[], SearchIndex>();
 
 /** The sections that contain words of the query, allowing for typos, prefixes and synonyms; the best first. */
 export function searchManual(pages: readonly ManualPage[], query: string): ManualSearchResult[] {
-  const index = indexes.get(pages) ?? buildIndex(pages.filter(({ name }) => name !== aliasPageName));
+  const index = indexes.get(pages) ?? buildIndex(pages);
   indexes.set(pages, index);
   const terms = termsOf(
     wordsOf(query).map((word, position, queryWords) => index.correctSpelling(word, position === queryWords.length - 1)),
