@@ -1,22 +1,14 @@
 /** `@attestry/agent`: records on a device. Everything that is needed to check a recording is in `@attestry/core`. */
 
-export { type AttesterOptions, createAttester, createAttester as openAttester } from "./attest/create-attester.ts";
-export { diagnoseAttester, diagnoseAttester as tryAttester } from "./attest/diagnose-attester.ts";
+export { type AttesterOptions, createAttester } from "./attest/create-attester.ts";
+export { diagnoseAttester } from "./attest/diagnose-attester.ts";
 export { type AttesterKind, attesterKinds } from "./attest/drivers.ts";
 export type { Koffi } from "./attest/windows/native.ts";
 export { openVbsKey, type VbsKey } from "./attest/windows/vbs-key.ts";
 export { type Attester, noAttester } from "./attester.ts";
 export { openCamera } from "./camera/open-camera.ts";
 export { canPassTimeStamps } from "./camera/read-frames.ts";
-export {
-  type Device,
-  type DeviceOptions,
-  type FinishedRecording,
-  type FinishedRecording as Recorded,
-  openDevice,
-  type RecordingSource,
-  type RecordingSource as Source,
-} from "./device.ts";
+export { type Device, type DeviceOptions, type FinishedRecording, openDevice, type RecordingSource } from "./device.ts";
 export type { DeviceStatus } from "./device-stats.ts";
 export { createFileNamer } from "./file-names.ts";
 export { type HealthAddress, type HealthServer, serveHealth } from "./health/health-server.ts";
@@ -28,53 +20,32 @@ export { type Clock, systemClock } from "./recorder.ts";
 export { type ConnectionOptions, openConnection, type RecorderConnection } from "./recorder-connection.ts";
 export { proofPathOf } from "./recording-paths.ts";
 export type { NotaryConnection } from "./registrar.ts";
-export type { SegmentSize, SourceChunk, SourceChunk as Piece } from "./segmenter.ts";
-export type { SignerIdentity, SignerIdentity as Identity } from "./sign-head.ts";
-export { endsWithBlankSamples, isAppendOnly, isTruncated, isTruncated as endsEarly } from "./sources/containers.ts";
+export type { SegmentSize, SourceChunk } from "./segmenter.ts";
+export type { SignerIdentity } from "./sign-head.ts";
+export { endsWithBlankSamples, isAppendOnly, isTruncated } from "./sources/containers.ts";
 export { type Feed, fetchFeed } from "./sources/fetch-feed.ts";
-export {
-  type FfmpegStream,
-  type FfmpegStream as Stream,
-  hasFfmpeg,
-  isRtspAddress,
-  missingFfmpegError,
-  missingFfmpegError as noFfmpeg,
-  openStream,
-} from "./sources/ffmpeg.ts";
+export { type FfmpegStream, hasFfmpeg, isRtspAddress, missingFfmpegError, openStream } from "./sources/ffmpeg.ts";
 export { headerLength, splitFragments } from "./sources/fragments.ts";
-export { readGrowingFile, readGrowingFile as readGrowing } from "./sources/growing-file.ts";
+export { readGrowingFile } from "./sources/growing-file.ts";
 export { readLastLines } from "./sources/last-lines.ts";
 export {
   type MqttLibrary,
   type MqttSubscription,
-  type MqttSubscription as Topics,
   maxUnacknowledged,
   parseMqttAddress,
-  parseMqttAddress as parseTopics,
   readMqttMessages,
-  readMqttMessages as readTopics,
 } from "./sources/mqtt.ts";
 export { packetFormatOf, splitPackets } from "./sources/packets.ts";
-export {
-  type ContentKind,
-  detectContentKind,
-  detectContentKind as kindOf,
-  type PeekedStream,
-  type PeekedStream as Peeked,
-  peekStream,
-  peekStream as peek,
-} from "./sources/peek-stream.ts";
+export { type ContentKind, detectContentKind, type PeekedStream, peekStream } from "./sources/peek-stream.ts";
 export { readSourceMemory, writeSourceMemory } from "./sources/source-memory.ts";
-export { timestampTransportStream, timestampTransportStream as timeTransport } from "./sources/transport-stream.ts";
+export { timestampTransportStream } from "./sources/transport-stream.ts";
 export type { Upload } from "./spool.ts";
-export { limitBandwidth, limitBandwidth as withinBandwidth } from "./upload/bandwidth.ts";
+export { limitBandwidth } from "./upload/bandwidth.ts";
 export {
   createUploadQueue,
-  createUploadQueue as openUploads,
   isRecordingOf,
   type StoredState,
   type UploadQueue,
-  type UploadQueue as Uploads,
   type UploadTarget,
 } from "./upload/upload-queue.ts";
 export { readVideoFile, type VideoFile } from "./video/video-file.ts";

@@ -51,7 +51,7 @@ export {
   type ReadEvent,
   readCustody,
 } from "./client/custody/check-custody.ts";
-export type { CustodyContext, CustodyContext as CustodyMeans } from "./client/custody/custody-context.ts";
+export type { CustodyContext } from "./client/custody/custody-context.ts";
 export type { CustodyIssuers } from "./client/custody/notary-key-handover.ts";
 export {
   type CborKey,
@@ -198,7 +198,7 @@ export {
 } from "./recording/recording-mark.ts";
 export type { RecipeEdit } from "./recording/redaction-edits.ts";
 export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/redaction-recipe.ts";
-export type { RecordingSpan, RecordingSpan as Span, SegmentsReport } from "./recording/segment-differences.ts";
+export type { RecordingSpan, SegmentsReport } from "./recording/segment-differences.ts";
 export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/renewal-rule.ts";
 export { type ReceiptEncoder, receiptEncoder } from "./statement/batch-encoders.ts";
 export { entryHashes } from "./statement/entry-hashes.ts";

@@ -5,12 +5,7 @@
 export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
 export { keyThumbprint } from "./cose/cose-key.ts";
 export { type Algorithm, type PublicKey, publicKey, rsaPublicKey, type Signer } from "./crypto/index.ts";
-export {
-  fromBagProofPath,
-  fromBagProofPath as placeOfBagged,
-  toBagProofPaths,
-  toBagProofPaths as placesInBags,
-} from "./document/bagit-proof-paths.ts";
+export { fromBagProofPath, toBagProofPaths } from "./document/bagit-proof-paths.ts";
 export { decodeSavedProof } from "./document/saved-proof.ts";
 export { AttestryError, type ErrorCode } from "./errors.ts";
 export type { QuotedCheckpoint } from "./note/quoted-checkpoint.ts";

@@ -10,26 +10,16 @@ export {
 } from "./recorder-index/index-tables.ts";
 export { type IndexProblem, readIndex } from "./recorder-index/read-index.ts";
 export { listPlaceholderChoices, type PlaceholderChoice } from "./register/empty-cells.ts";
-export {
-  type ExportRow,
-  type ExportRow as OwnRow,
-  exportColumnsOf,
-  exportColumnsOf as ownColumns,
-  toExportRows,
-  toExportRows as rowsOf,
-} from "./register/export-table.ts";
+export { type ExportRow, exportColumnsOf, toExportRows } from "./register/export-table.ts";
 export { fieldNameOf } from "./register/field-name.ts";
 export type { GatheredRecord } from "./register/gather-records.ts";
 export type { Mapping } from "./register/mapping.ts";
-export { parseMapping, toMappingJson, toMappingJson as mappingJson } from "./register/mapping-file.ts";
+export { parseMapping, toMappingJson } from "./register/mapping-file.ts";
 export {
   applyAnswer,
-  applyAnswer as withAnswer,
   type MappingAnswer,
-  type MappingAnswer as Answer,
   type MappingJson,
   type MappingQuestion,
-  type MappingQuestion as Question,
 } from "./register/mapping-question.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
 export {
@@ -41,27 +31,13 @@ export {
   readFiles,
 } from "./register/plan-import.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
-export {
-  acceptedRecordsOf,
-  acceptedRecordsOf as acceptedOf,
-  type ImportOutcome,
-  type ImportOutcome as Outcome,
-  sampleOf,
-  sendRecords,
-} from "./register/send-records.ts";
+export { acceptedRecordsOf, type ImportOutcome, sampleOf, sendRecords } from "./register/send-records.ts";
 export { parseShare, type Share } from "./register/share.ts";
 export type { StandingTerms } from "./register/standing.ts";
 export { detectFileKind } from "./table/files/file-kind.ts";
-export type { SqliteDatabase, SqliteDatabase as Database } from "./table/files/geopackage.ts";
+export type { SqliteDatabase } from "./table/files/geopackage.ts";
 export { isSameName, readTable, type Table } from "./table/read-table.ts";
-export { readTableFile, readTableFile as openTable } from "./table/read-table-file.ts";
-export type { TableHeader, TableHeader as Header } from "./table/table-layout.ts";
-export { reasonMessages, reasonMessages as reasonWords } from "./words/en.ts";
-export {
-  formatReason,
-  formatReason as sayReason,
-  isReason,
-  type Reason,
-  type ReasonMessages,
-  type ReasonMessages as ReasonWords,
-} from "./words/reason.ts";
+export { readTableFile } from "./table/read-table-file.ts";
+export type { TableHeader } from "./table/table-layout.ts";
+export { reasonMessages } from "./words/en.ts";
+export { formatReason, isReason, type Reason, type ReasonMessages } from "./words/reason.ts";

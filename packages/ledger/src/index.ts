@@ -3,14 +3,7 @@
  * because their dependencies load slowly.
  */
 
-export type {
-  AnchorListOptions,
-  AnchorListOptions as ListOptions,
-  AnchorRecord,
-  AnchorState,
-  AnchorStore,
-  LedgerKind,
-} from "./anchor-store.ts";
+export type { AnchorListOptions, AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
 export { type Anchorer, type AnchorerOptions, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
 export {
   type Anvil,
@@ -25,7 +18,6 @@ export type {
   AnchorPosition,
   AnchorTarget,
   BlockPosition,
-  BlockPosition as AnchorPlace,
   Ledger,
   LedgerHealth,
   ProvenAnchor,
@@ -33,11 +25,8 @@ export type {
 } from "./ledger.ts";
 export {
   type AcceptedStep,
-  type AcceptedStep as TakenStep,
   type ApprovedStep,
-  type ApprovedStep as SentStep,
   admissionTtlSeconds,
-  admissionTtlSeconds as admissionSeconds,
   type LedgerVersion,
   type MissingApprovals,
   type ProvenRecord,

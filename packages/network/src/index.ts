@@ -2,11 +2,7 @@
 
 export { listNoticeSecrets } from "./deploy/azure/notice-secrets.ts";
 export { portalLink } from "./deploy/azure/portal-link.ts";
-export {
-  formatParameterFile,
-  standaloneNotaryFiles,
-  standaloneNotaryFiles as notaryOnAzure,
-} from "./deploy/azure/standalone-notary.ts";
+export { formatParameterFile, standaloneNotaryFiles } from "./deploy/azure/standalone-notary.ts";
 export { connectToChain } from "./evm/connect-evm-program.ts";
 export { assembleNetwork, prepareFounder } from "./founding.ts";
 export { installProgram, type ProgramName } from "./install/install-program.ts";
@@ -20,7 +16,6 @@ export {
   renewMember,
   replaceNode,
   type VoteOutcome,
-  type VoteOutcome as Vote,
   writeInvitation,
 } from "./membership.ts";
 export { checkEmpty, isLocalTrial } from "./network-folder.ts";
@@ -30,7 +25,6 @@ export {
   type ChannelAccess,
   type LedgerAccess,
   type LogRegistration,
-  type LogRegistration as Registration,
   type MemberAccess,
   type ProgramConnection,
   type StartedNetwork,
@@ -40,28 +34,16 @@ export {
   connectProgram,
   createNetwork,
   loadNetworkFolder,
-  loadNetworkFolder as openFolder,
   openMember,
   readChainDescription,
   startNetwork,
   stopNetwork,
 } from "./network-operations.ts";
-export {
-  areTrialNodes,
-  hasRemoteNodes,
-  type NetworkPlan,
-  type NetworkPlan as Plan,
-  nodesOf,
-  planFields,
-} from "./network-plan.ts";
+export { areTrialNodes, hasRemoteNodes, type NetworkPlan, nodesOf, planFields } from "./network-plan.ts";
 export { readMemberNames, readMemberSigners, readValidatorSets } from "./network-signers.ts";
 export { type NodeStatus, readStatus, type StatusOptions } from "./network-status.ts";
 export { findBesuUpgradeAdvice } from "./quorum/besu-versions.ts";
-export { createPlan, createPlan as makePlan, type PlanOptions, parsePlan } from "./read-plan.ts";
+export { createPlan, type PlanOptions, parsePlan } from "./read-plan.ts";
 export { assessPlan, type PlanUse, type Resilience } from "./resilience.ts";
 export { restartNodes, type Upgrade, upgradeNext } from "./upgrade.ts";
-export {
-  type WrittenFiles,
-  writeDeploymentFiles,
-  writeDeploymentFiles as writeFiles,
-} from "./write-deployment-files.ts";
+export { type WrittenFiles, writeDeploymentFiles } from "./write-deployment-files.ts";

@@ -8,11 +8,5 @@ export type { IntelCollateral } from "./intel/collateral.ts";
 export { collateralParts } from "./intel/collateral-parts.ts";
 export { parseQuote } from "./intel/dcap-quote.ts";
 export { machineOf } from "./intel/pck-certificate.ts";
-export {
-  appraiseEither,
-  findMissingEssentialPart,
-  findMissingEssentialPart as essentialLack,
-  needsCollateral,
-  withCollateral,
-} from "./later-collateral.ts";
-export { parseManufacturerChain, parseManufacturerChain as parseMakerChain } from "./manufacturer-chain.ts";
+export { appraiseEither, findMissingEssentialPart, needsCollateral, withCollateral } from "./later-collateral.ts";
+export { parseManufacturerChain } from "./manufacturer-chain.ts";

@@ -2,7 +2,6 @@
 export type { AuditLimit, CodedAuditFinding } from "../text/audit/codes.ts";
 export { type AccessClient, createAccessClient, type NewAccessToken } from "./access-client.ts";
 export type * from "./api-types.ts";
-export type { AnchorTargetSummary as PlaceSummary } from "./api-types.ts";
 export { checkClock, createSignerClient } from "./check-clock.ts";
 export { type CounterClient, createCounterClient } from "./counter-client.ts";
 export { createDeviceClient, type DeviceClient, type DeviceRun } from "./device-client.ts";
@@ -17,7 +16,6 @@ export {
   isOfForm,
   issuerId,
   type NameFormat,
-  type NameFormat as Form,
   recordClassName,
   tokenId,
   tokenName,
@@ -29,12 +27,7 @@ export { recordStateOf } from "./record-state.ts";
 export { maxDocumentBytes } from "./register-casework-client.ts";
 export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";
 export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
-export type {
-  CertificateDraft,
-  NewCourtOrder,
-  SignedReason,
-  SignedReason as SignedAnswer,
-} from "./register-resources.ts";
+export type { CertificateDraft, NewCourtOrder, SignedReason } from "./register-resources.ts";
 export type { Registration } from "./registration-response.ts";
 export type { RuleChange } from "./rules/describe-rule-changes.ts";
 export type { ParsedProposal } from "./rules/parse-proposal.ts";

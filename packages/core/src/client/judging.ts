@@ -6,24 +6,17 @@ export type { EndReason } from "../statement/standing-marks.ts";
 export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./batched-notary.ts";
 export {
   type ConnectedNotary,
-  type ConnectedNotary as ReachedNotary,
   type ConnectResult,
-  type ConnectResult as Reached,
   checkNotary,
   type NotaryWarning,
-  type NotaryWarning as Warning,
   reachNotary,
 } from "./check-notary.ts";
 export {
   entryIndexesOf,
-  entryIndexesOf as placesOf,
   fetchLaterStatements,
-  fetchLaterStatements as askLater,
   findProof,
   type LaterStatementsResult,
-  type LaterStatementsResult as News,
   type VerifiedProof,
-  type VerifiedProof as Verified,
 } from "./fetch-later-statements.ts";
 export { findInherited } from "./find-inherited.ts";
 export { judgeContent } from "./judge/judge-content.ts";
@@ -32,7 +25,6 @@ export { judge } from "./judge/judge-proof.ts";
 export type {
   ContainerFindings,
   ContainerRefusalReport,
-  ContainerRefusalReport as Refused,
   CopyAddress,
   Exhibit,
   InnerSeal,
@@ -40,15 +32,11 @@ export type {
   JudgedContent,
   JudgedDocument,
   JudgeOutcome,
-  JudgeOutcome as Outcome,
   JudgeResult,
-  JudgeResult as PdfAnswer,
-  JudgeResult as Answer,
   LedgerAnswer,
   Obstacle,
   PaperAddress,
   StatementQuery,
-  StatementQuery as Question,
 } from "./judge/judge-types.ts";
 export type { Ending, Standing, UnknownCause } from "./judge/standing-types.ts";
 export {
@@ -61,7 +49,6 @@ export {
   sameKeys,
   showsPin,
   trustEntriesForPin,
-  trustEntriesForPin as pinnedLog,
   trustedLog,
 } from "./known-logs.ts";
 export type { LedgerNode } from "./ledger-nodes.ts";

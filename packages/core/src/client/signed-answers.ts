@@ -149,5 +149,3 @@ export function watchAnswers(send: typeof fetch = fetch): WatchedFetch {
     },
   };
 }
-
-export type { SignableResponse as SignedAnswer };

@@ -4,7 +4,7 @@ import { testLog, testSigner } from "../../test-kit/log.ts";
 import { testPdf } from "../../test-kit/pdf.ts";
 import { positions } from "../../test-kit/runs.ts";
 import { concatBytes, encodeUtf8 } from "../bytes.ts";
-import { judgePdf, type PdfAnswer } from "../client/judging.ts";
+import { type JudgeResult, judgePdf } from "../client/judging.ts";
 import { sha256 } from "../crypto/index.ts";
 import { signStatement } from "../statement/statement.ts";
 import { latin1TextAt } from "./pdf-search.ts";
@@ -20,7 +20,7 @@ async function proofOf(pdf: Uint8Array): Promise<Uint8Array> {
   return log.proof(log.append(await signStatement(claims, issuer)));
 }
 
-function judgeOffline(file: Uint8Array, proof?: Uint8Array): Promise<PdfAnswer> {
+function judgeOffline(file: Uint8Array, proof?: Uint8Array): Promise<JudgeResult> {
   const context = { trust: log.trust, pins: { list: () => [], add() {} } };
   return judgePdf({ digest: sha256(file), proof }, context, async (use) => use(file));
 }

@@ -1,15 +1,10 @@
 /** `@attestry/core/frames`: signs videos by their frames, and makes clips of recordings. It runs in browsers too. */
 
-export type { ReadRange, ReadRange as Read } from "../media/media.ts";
+export type { ReadRange } from "../media/media.ts";
 export { containerOf } from "../media/open-video.ts";
 export type { Clip, ClipChoice } from "./clip-choice.ts";
 export { clipRecording, proofOfPart } from "./clip-recording.ts";
 export { type ChosenSegments, chooseSegments, readSegments } from "./clip-segments.ts";
 export { durationOf, type SignedTrack, tracksOf } from "./frame-marks.ts";
 export { frameTreeOf, type IndexedVideo, indexVideo, type Prefixes } from "./index-video.ts";
-export type {
-  RedactionOptions,
-  RedactionOptions as Redacting,
-  ReplacementRequest,
-  ReplacementRequest as Change,
-} from "./replace-runs.ts";
+export type { RedactionOptions, ReplacementRequest } from "./replace-runs.ts";

@@ -12,12 +12,7 @@ export {
   rulesFor,
   withApprovals,
 } from "./amendment.ts";
-export {
-  type AnswerKind,
-  type ApplicationAnswer,
-  type ApplicationAnswer as Answer,
-  answerHash,
-} from "./application-answer.ts";
+export { type AnswerKind, type ApplicationAnswer, answerHash } from "./application-answer.ts";
 export {
   type Approval,
   approvalText,
@@ -27,33 +22,14 @@ export {
   partyOf,
   signApproval,
 } from "./approval.ts";
-export {
-  buildSuccession,
-  buildSuccession as succeed,
-  type Successor,
-  sortByRank,
-  sortByRank as inOrder,
-} from "./build-succession.ts";
+export { buildSuccession, type Successor, sortByRank } from "./build-succession.ts";
 export { hashesIn, type NamedValue, parcelsIn, partiesIn, valuesIn } from "./change-verbs.ts";
 export { type LedgerStepContext, takeStep } from "./contract/apply-ledger-step.ts";
 export { type LedgerReason, NotTaken } from "./contract/ledger-rejection.ts";
 export { type LedgerStep, ledgerStep } from "./contract/ledger-step.ts";
 export { encodeOrder, fallenOrders, type Order, orderHash, parseOrder, type SealedOrder } from "./court-order.ts";
-export {
-  findOrderedStep,
-  findOrderedStep as orderedBy,
-  freezesBy,
-  frozenBy,
-  isAboutFreeze,
-  isForOthers,
-  type OrderedStep,
-} from "./court-step.ts";
-export {
-  versionStatus,
-  versionStatus as standing,
-  withoutExpiredEntries,
-  withoutExpiredEntries as current,
-} from "./current-record.ts";
+export { findOrderedStep, freezesBy, frozenBy, isAboutFreeze, isForOthers, type OrderedStep } from "./court-step.ts";
+export { versionStatus, withoutExpiredEntries } from "./current-record.ts";
 export { decideUnexamined, notifiedRecord } from "./decide-unexamined.ts";
 export { type Erasure, encodeErasure, erasureContentType, parseErasure } from "./erasure.ts";
 export {
@@ -83,12 +59,7 @@ export {
   nobody,
 } from "./ledger/ledger-record.ts";
 export { isSameAddress, type LedgerAddress, type LedgerRecordState } from "./ledger-address.ts";
-export {
-  matchesRequest,
-  matchesRequest as isAsAsked,
-  type StepRequest,
-  type StepRequest as AskedFor,
-} from "./matches-request.ts";
+export { matchesRequest, type StepRequest } from "./matches-request.ts";
 export {
   currencies,
   formatMoney,
@@ -104,12 +75,10 @@ export {
   isPasskeyApproval,
   type PasskeyApproval,
   type PasskeyAssertion,
-  type PasskeyAssertion as Assertion,
   passkeyApproval,
   passkeyKeys,
 } from "./passkey.ts";
 export { newNumber, placeholdersOf, proposeNumbers, withNumbers } from "./record-numbers.ts";
-export type { RecordEntry as Entry, RecordLink as Link, RegisterParty as Party } from "./record-state.ts";
 export * from "./record-state.ts";
 export { closedSubject, logSubjectOf } from "./record-subject.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./refusal-reasons.ts";
@@ -148,15 +117,7 @@ export { liftedBy, listMissing, type Missing } from "./required-approvals.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
 export { courtRegister } from "./rules/rule-defaults.ts";
 export { birthRules, courtOrderRules, landRules, shippedRules } from "./rules/shipped-rules.ts";
-export {
-  type Decision,
-  type DecisionInput,
-  type DecisionInput as Question,
-  decide,
-  objectionMessage,
-  type Preview,
-  preview,
-} from "./rules-engine.ts";
+export { type Decision, type DecisionInput, decide, objectionMessage, type Preview, preview } from "./rules-engine.ts";
 export { withAdditions } from "./rules-update.ts";
 export { hidesLink } from "./sealing.ts";
 export type { Share } from "./share.ts";

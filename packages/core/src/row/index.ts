@@ -23,11 +23,4 @@ export {
   scanContentType,
   type TableDescription,
 } from "./scan-document.ts";
-export {
-  encodeScanReport,
-  parseScanReport,
-  type RowCounts,
-  type ScanFinding,
-  type ScanFinding as Finding,
-  type ScanReport,
-} from "./scan-report.ts";
+export { encodeScanReport, parseScanReport, type RowCounts, type ScanFinding, type ScanReport } from "./scan-report.ts";

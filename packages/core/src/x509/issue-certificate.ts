@@ -165,5 +165,3 @@ function keyIdOf({ spki }: CertificateParty): Uint8Array {
   reader.element(tag.sequence); // the algorithm
   return sha256(reader.octetAlignedBits()).subarray(0, 20);
 }
-
-export type { CertificateParty as Party };

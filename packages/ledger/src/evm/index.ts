@@ -1,12 +1,6 @@
 /** `@attestry/ledger/evm`: the driver for Ethereum, Quorum, Besu, and functions to deploy and manage its contract. */
 
-export {
-  type Address,
-  type ContractRef,
-  type ContractRef as ContractAt,
-  type Hex,
-  keyCoordinates,
-} from "./anchors-contract.ts";
+export { type Address, type ContractRef, type Hex, keyCoordinates } from "./anchors-contract.ts";
 export { type ConnectOptions, connect, parseAddress, readChainId } from "./connect-contract.ts";
 export {
   approveProposal,

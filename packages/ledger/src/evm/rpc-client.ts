@@ -171,5 +171,3 @@ export function asRecord(value: unknown, label: string): Readonly<Record<string,
 export function toQuantity(value: bigint | number): string {
   return `0x${value.toString(16)}`;
 }
-
-export { createRpcClient as openRpc, parseRpcResponse as parseAnswer, type RpcResponse as RpcAnswer };

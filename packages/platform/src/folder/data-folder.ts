@@ -169,5 +169,3 @@ export async function writeAdminToken(
   await write(path, `${token}\n`);
   return token;
 }
-
-export { loadOrCreateAdminToken as openAdminToken };

@@ -1,4 +1,4 @@
-/** `@attestry/server/s3`: a small client for one bucket of Amazon S3, or of a server that speaks its API (docs/set-up/storage.md). */
+/** A small client for one bucket of Amazon S3, or of a server that speaks its API (docs/set-up/storage.md). */
 import { AttestryError } from "@attestry/core";
 import { type BucketListing, createBucketListing } from "./bucket-listing.ts";
 import { createObjectLock, type ObjectLock, serverTimeOf } from "./object-lock.ts";

@@ -146,5 +146,3 @@ async function readJoinFile(file: string, passphrase: string): Promise<Map<strin
     throw new AttestryError("USAGE_FILE", message, { cause });
   }
 }
-
-export { applyJoinFile as joinWith };

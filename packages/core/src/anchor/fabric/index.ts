@@ -7,7 +7,6 @@ export { type ChannelConfiguration, parseConfiguration } from "./channel-configu
 export { encodeFabricAnchor, parseFabricAnchor } from "./fabric-anchor.ts";
 export {
   configurationNumberOf,
-  configurationNumberOf as configurationOf,
   type FabricBlock,
   fabricBlockHash,
   parseFabricBlock,

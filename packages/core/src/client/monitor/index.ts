@@ -7,7 +7,6 @@ export type {
   MonitorFinding,
   MonitorState,
   Observations,
-  Observations as Observed,
   WatchedEntry,
   WatchedIssuer,
 } from "./monitor-types.ts";

@@ -1,2 +1,2 @@
-/** `@attestry/server/map-file`: a map's buckets on the disk, for the monitor. */
-export { DamagedMapError, type MapFile, openMapFile, resetMapFile, resetMapFile as startMapFile } from "./map-file.ts";
+/** A map's buckets on the disk, for the monitor. */
+export { DamagedMapError, type MapFile, openMapFile, resetMapFile } from "./map-file.ts";

@@ -1,3 +1,3 @@
-/** `@attestry/server/renewal`: makes renewals (docs/operate/keys.md). */
+/** Makes renewals (docs/operate/keys.md). */
 export { renewLog } from "./renew-log.ts";
 export { createRenewalKey, createSealer, nativeHash, openRenewalKey, type Sealer } from "./renewal-sealer.ts";

@@ -1,5 +1,5 @@
 /**
- * `@attestry/server/pades`: the additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md).
+ * The additions to a PDF before it is registered and sealed (docs/format/sealed-pdf.md).
  *
  * The address is printed on a strip that enlarges the first page. In that page's dictionary, `/AttestryAddress` refers
  * to the strip's content stream. In the stream's dictionary, it is the address itself.
@@ -64,5 +64,3 @@ export async function addToPdf(
     ...(address !== undefined && !hasAddress && { obstacle }),
   };
 }
-
-export { createInProcessStamper as stamperInProcess, createNotaryStamper as stamperOfNotary } from "./stamper.ts";

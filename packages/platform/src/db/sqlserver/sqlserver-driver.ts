@@ -60,6 +60,3 @@ export async function loadDriver(): Promise<ConnectSqlServer<StreamingConnection
     throw new AttestryError("USAGE", message, { cause });
   }
 }
-
-export type { StatementResult as Answer } from "../shared/shared-database.ts";
-export type { TableParameter as List };

@@ -1,2 +1,0 @@
-/** `@attestry/server/folder`, a released import path. */
-export * from "@attestry/platform/internal/data-folder";

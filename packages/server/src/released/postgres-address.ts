@@ -1,2 +1,0 @@
-/** `@attestry/server/postgres-address`, a released import path. */
-export * from "@attestry/platform/internal/postgres-address";

@@ -1,2 +1,0 @@
-/** `@attestry/server/vault`, a released import path. */
-export * from "@attestry/vault/internal/ports";
