@@ -28,8 +28,6 @@ export interface AccessClient {
   startBackup(): Promise<BackupState>;
   /** Starts a trial of a restore in the background. */
   startRestoreTrial(): Promise<BackupState>;
-  /** @deprecated Only a notary of version 0.5 waits for its backup. */
-  goOnWithoutBackup(): Promise<BackupState>;
   listTokens(): Promise<readonly AccessToken[]>;
   /** `token` is the secret; the notary shows it this once. */
   addToken(token: NewAccessToken): Promise<AccessToken & { readonly token?: string }>;
@@ -119,7 +117,6 @@ export function createAccessClient(options: HttpOptions): AccessClient {
     startAudit: () => postJson(send, "/v1/audit", {}),
     backups: () => getJson(send, "/v1/backups", []),
     startBackup: () => postJson(send, "/v1/backups", {}),
-    goOnWithoutBackup: () => postJson(send, "/v1/backups/waiver", {}),
     startRestoreTrial: () => postJson(send, "/v1/backups/trial", {}),
     sendTestNotice: async (to) => {
       const path = to === undefined ? "/v1/notices/test" : `/v1/notices/test?${new URLSearchParams({ to })}`;

@@ -66,7 +66,6 @@ export type ActionName =
   | "time-stamps-chosen"
   | "restore-confirmed"
   | "takeover-chosen"
-  | "backup-waived"
   | "disclosure-changed"
   | "pairing-changed"
   | "partner-log-rewritten"

@@ -8,7 +8,6 @@ export const unreachedRoutes: readonly { readonly reason: string; readonly route
   {
     reason: "Their stories restore a backup into a data folder.",
     routes: [
-      "POST /v1/backups/waiver",
       "POST /v1/restore/confirmation",
       "POST /v1/restore/decision",
       "POST /v1/restore/numbers",

@@ -39,6 +39,8 @@ test("a notary backs itself up when it is due, says when that fails, keeps the n
   assert.ok(Date.parse(failed.next ?? "") - Date.now() <= 600_000, "it is tried again sooner than it is due");
   for (const path of ["/v1/backups", "/v1/backups/trial"])
     assert.equal((await fetch(path, { method: "POST" })).status, 401);
+  const headers = { authorization: `Bearer ${token}` };
+  assert.equal((await fetch("/v1/backups/waiver", { method: "POST", headers })).status, 404, "nothing waives a backup");
 
   rmSync(location);
   const tried = await ended(access.startRestoreTrial());

@@ -44,13 +44,4 @@ export async function backupRoutes(app: FastifyInstance, { backups }: RouteConte
       schema: { summary, response: { 202: stateSchema } },
       handler: async (_request, reply) => reply.code(202).send(await backups.start(job)),
     });
-  app.post("/v1/backups/waiver", {
-    config: { ...config, leavesRestoreUndecided: true },
-    schema: {
-      summary: "Does nothing, since a notary never waits for its backup",
-      deprecated: true,
-      response: { 200: stateSchema },
-    },
-    handler: async () => backups.state(),
-  });
 }
