@@ -38,7 +38,6 @@ export function createMemoryNotary(): MemoryNotary {
     notary: client,
     signer: testSigner(),
     issuer: "clerk",
-    vault: () => vault,
     warn: (message) => void warnings.push(message),
   };
   return { issuer, client, vault, entries, requests, objects, custody, warnings };
@@ -88,22 +87,7 @@ function createClient(entries: MemoryNotary["entries"], requests: MemoryNotary["
 }
 
 function createVault(objects: MemoryNotary["objects"], custody: string[]): VaultClient {
-  const uploads: { recordClass: string; content: Uint8Array }[] = [];
   const vault: Partial<VaultClient> = {
-    beginUpload: async ({ recordClass = "" }) => String(uploads.push({ recordClass, content: new Uint8Array() }) - 1),
-    async append(id, _, content) {
-      Object.assign(uploads[Number(id)] ?? assert.fail(), { content });
-      return { offset: content.length, hash: sha256(content) };
-    },
-    async commit(id, statement) {
-      const upload = uploads[Number(id)] ?? assert.fail();
-      const { digest, subject } = parseStatement(statement);
-      assert.equal(encodeHex(digest), encodeHex(sha256(upload.content)));
-      const about = { id: `object-${objects.length}`, hash: encodeHex(digest), subject, size: upload.content.length };
-      const object = { ...upload, ...about, state: "whole" as const, entryIndex: 0, storedAt: "", holds: [] };
-      objects.push(object);
-      return object;
-    },
     find: async ({ hash, state }) => ({
       objects: objects.filter(
         (object) => (!hash || object.hash === encodeHex(hash)) && (!state || object.state === state),

@@ -17,8 +17,8 @@ import type { Command } from "commander";
 import { ruleForms, usageError } from "../scanner/guard-settings.ts";
 import { addGuard, type PlannedTable, releaseGuard } from "../scanner/index.ts";
 import { sourceForms } from "../scanner/sources/open-snapshot.ts";
-import { formatOption, noRulesWarning, warnOfVault } from "./format-scan.ts";
-import { addGuardCommand, createVaultGetter, type GuardOptions, loadIssuer, setGuardAction } from "./guard-options.ts";
+import { formatOption, noRulesWarning } from "./format-scan.ts";
+import { addGuardCommand, type GuardOptions, loadIssuer, setGuardAction } from "./guard-options.ts";
 import { drivers } from "./source-drivers.ts";
 
 const flags = {
@@ -39,7 +39,6 @@ const flags = {
   "--stream <publication>": "PostgreSQL: follow this publication's changes between scans",
   "--vouch": "raise an alarm for each change that the application did not vouch for; prints its token",
   "--keep": "keep the rows' values, so that earlier ones can be proved",
-  "--vault <class>": "not recommended: as --keep, but move earlier values to stored files of this record class",
   "--rate <rows>": "read at most this many rows a second",
   "--replace": "give an existing guard these settings; its next scan raises an alarm",
   "--restart": "start over, if the guard's state is lost or damaged; its next scan raises an alarm",
@@ -97,14 +96,12 @@ export function configureAdd(parent: Command): void {
 }
 
 async function runAdd({ output }: CommandContext, options: Options, name: string): Promise<ExitCode> {
-  const { vault, replace, restart } = options;
+  const { replace, restart } = options;
   if (replace && restart) throw usageError("--replace and --restart exclude each other.");
-  if (vault !== undefined) await checkRecordClass(options, vault);
   const { tables, dropped, links, token } = await addGuard(
     {
       ...options,
       name,
-      keep: vault === undefined ? options.keep : true,
       data: dataFolder(options.data),
       tables: options.table ?? [],
       files: options.file,
@@ -117,7 +114,6 @@ async function runAdd({ output }: CommandContext, options: Options, name: string
     drivers,
     await loadIssuer(options, output),
   );
-  warnOfVault(options, output);
   output.printJson({ guard: name, tables, dropped, links, token });
   for (const line of tables.flatMap(formatTableLines)) output.line(sanitize(line));
   for (const link of links) output.line(sanitize(`! ${link}: ${describeReason("table-linked")}`));
@@ -161,11 +157,4 @@ function formatTableLines({
       : []),
     ...(isFollowed === false ? ["  ! the stream cannot follow it, so only scans guard it"] : []),
   ];
-}
-
-/** @throws USAGE, and the vault's refusal of the token */
-async function checkRecordClass(options: Options, recordClass: string): Promise<void> {
-  const names = (await createVaultGetter(options, "creator")().recordClasses()).map(({ name }) => name);
-  if (!names.includes(recordClass))
-    throw usageError(`--vault takes a record class of the stored files. The classes are: ${names.join(", ")}.`);
 }

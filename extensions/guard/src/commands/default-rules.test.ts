@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { guardOf, sqliteIn } from "../../test-kit/commands/guard.ts";
-import { guardFolderOf, openGuardState, storeSettings } from "../scanner/state/guard-state.ts";
+import { guardFolderOf, openGuardState } from "../scanner/state/guard-state.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const { sql, deeds } = sqliteIn(home, notary.data);
@@ -61,7 +61,7 @@ test("a guard that was stored without rules keeps none, and is not green until i
   const guard = guardOf("bare", home, notaryArgs);
   await guard.call("add", ...deeds("bare", 3).slice(0, 2), "--all");
   const state = openGuardState(guardFolderOf(notary.data, "bare"));
-  storeSettings(state, { ...state.settings(), tables: [{ name: "deeds", rules: [] }], defaultRules: undefined });
+  state.write("settings", { ...state.settings(), tables: [{ name: "deeds", rules: [] }], defaultRules: undefined });
   state.close();
   sql("bare.db", createTable("liens"));
   await guard.scan();

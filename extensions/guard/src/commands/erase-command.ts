@@ -15,7 +15,7 @@ const flags = {
 
 const notes: readonly string[] = [
   "To erase current values, first change them in the database, and scan.",
-  "A hold or a retention period prevents the erasure. It is logged only if the guard uses --vault.",
+  "The erasure is logged only for values in the stored files. A hold or a retention period on those prevents it.",
   "It leaves the row's key, the list of changed columns, proofs that were given out, and old backups.",
   '"guard add --restart" sets a guard\'s earlier data aside. If you ever used it, delete that data, and erase its ' +
     'records with "vault erase".',

@@ -64,11 +64,6 @@ export function printFileOffer({ state }: Guard, notices: readonly ScanFinding[]
   output.line(formatReplaceCommand(state.settings().name, [...keptOptions, ...fileOptions]));
 }
 
-export function warnOfVault({ vault }: { readonly vault?: string | undefined }, output: Output): void {
-  if (vault !== undefined)
-    output.note("With --vault, a restore of the server loses the values moved since its backup. Use --keep instead.");
-}
-
 export const noRulesWarning =
   "! The guard has no rule, so a deletion or forgery raises no alarm. On its machine, run the command that " +
   "attestry guard list prints, without its --allow options.";

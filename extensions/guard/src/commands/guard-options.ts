@@ -72,7 +72,7 @@ export function addGuardCommand(guard: Command, name: string, definition: GuardC
   for (const [syntax, help] of Object.entries(args)) command.argument(syntax, help);
 
   addOptions(command, flags);
-  if (role === "signer") addIdentityOptions(addTokenOption(command, "creator", "with --vault: "));
+  if (role === "signer") addIdentityOptions(command);
   else if (role !== undefined) addTokenOption(command, role, tokenUse);
   addOptions(command, {
     ...serverFlag,
@@ -112,7 +112,7 @@ export function deciderOf({ by = userInfo().username }: { readonly by?: string |
   return by;
 }
 
-/** Returns a function that opens the vault. The token is read only then, since only `--vault` needs one. */
+/** Returns a function that opens the vault. The token is read only then, since only values in the vault need one. */
 export function createVaultGetter(options: GuardOptions, role: string): () => VaultClient {
   return () => connectVault(options, `a token with the role ${role}`);
 }
@@ -145,7 +145,6 @@ export async function loadIssuer(options: GuardOptions, output: Output): Promise
     ...identity,
     notary: target.notary,
     explainRefusal: (error) => explainRefusal(identity, error),
-    vault: createVaultGetter(options, "creator"),
     warn: (message, error) =>
       void process.stderr.write(`attestry: ${message} ${sanitize(asAttestryError(error).message)}\n`),
   };

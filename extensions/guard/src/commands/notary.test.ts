@@ -7,10 +7,11 @@ import { test } from "node:test";
 import { createAccessClient, createVaultClient } from "@attestry/core/client";
 import { run, runJson, startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { guardOf } from "../../test-kit/commands/guard.ts";
+import { moveToServerVault } from "../../test-kit/moved-values.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 const administrator = { url: notary.url, token: readFileSync(join(notary.data, "admin.token"), "utf8").trim() };
-for (const role of ["creator", "reader", "custodian", "registrar", "auditor"]) {
+for (const role of ["reader", "custodian", "registrar", "auditor"]) {
   const { token = "" } = await createAccessClient(administrator).addToken({ name: role, roles: [role] });
   writeFileSync(join(home, role), token);
 }
@@ -94,27 +95,18 @@ test("a forgery stands out of a batch, which is acknowledged without it", async 
   assert.match(status.stdout, /1 open alarm.\n.*✗.*STANDS OUT.*1 row \("owner", "touched"\).*\n.*✓.*2,499 rows/);
 });
 
-test("earlier values move to the vault, are proved as of their scan, and are erased on a court order", async () => {
+test("earlier values in the vault are proved as of their scan, and erased on a court order", async () => {
   const guard = guardOf("kept", home, notaryArgs);
   const source = sql("kept", "INSERT INTO deeds VALUES (1, 'First Owner'), (2, 'Neighbor')");
-  await guard.fails(
-    2,
-    /record class of the stored files. The classes are: general/,
-    "add",
-    ...source,
-    "--vault",
-    "none",
-  );
-  await guard.begin(...source, "--vault", "general", "--allow", "deeds:delete", "--rule", "deeds:fixed:id");
+  await guard.fails(2, /unknown option '--vault'/i, "add", ...source, "--vault", "general");
+  await guard.begin(...source, "--keep", "--allow", "deeds:delete", "--rule", "deeds:fixed:id");
   sql("kept", "UPDATE deeds SET owner = 'Second Owner' WHERE id = 1; DELETE FROM deeds WHERE id = 2");
-  const refused = await run(["guard", "scan", "kept", ...as("reader"), ...notaryArgs], { home });
-  assert.equal(refused.code, 2);
-  assert.match(refused.stderr, /could not be moved to the vault/);
+  await guard.scan();
+  sql("kept", "UPDATE deeds SET owner = 'Third Owner' WHERE id = 1");
+  await guard.scan();
+  await moveToServerVault("kept", { home, data: notary.data, url: notary.url });
   const erase = (...args: string[]) =>
     guard.call("erase", "deeds", "1", "--order", "CV-9", "--purpose", "sealed", ...args);
-  assert.match((await erase("--yes")).value.error.message, /have not reached the vault/);
-  sql("kept", "UPDATE deeds SET owner = 'Third Owner' WHERE id = 1");
-  assert.equal((await guard.call("scan", ...as("creator"))).code, 0);
 
   async function proved(key: string, scan: string): Promise<string> {
     const { value } = await guard.call("prove", "deeds", key, "--scan", scan, "--out", "row.json", ...as("reader"));
@@ -135,7 +127,7 @@ test("earlier values move to the vault, are proved as of their scan, and are era
   for (const { id } of objects) await vault.release(id, "case 1", "closed");
   const [erased] = (await erase("--scan", "1", "--yes", ...as("custodian"))).value.objects;
   const actions = (await vault.custody(erased)).events.map(({ action, who }) => `${action} by ${who}`);
-  assert.deepEqual([actions[0], actions.at(-1)], ["stored by creator (token)", "erased by custodian (token)"]);
+  assert.equal(actions.at(-1), "erased by custodian (token)");
   assert.deepEqual([await proved("1", "1"), await proved("1", "2")], ["POLICY_ERASED", "verified Second Owner"]);
   assert.equal((await erase("--yes", ...as("custodian"))).value.objects.length, 1);
   assert.deepEqual([...filesWith("First Owner"), ...filesWith("Second Owner")], []);

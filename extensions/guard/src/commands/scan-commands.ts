@@ -23,7 +23,7 @@ import {
   runGuard,
   scanGuard,
 } from "../scanner/index.ts";
-import { printFileOffer, printScanResult, warnOfVault } from "./format-scan.ts";
+import { printFileOffer, printScanResult } from "./format-scan.ts";
 import { addGuardCommand, type GuardAction, loadIssuer, setGuardAction } from "./guard-options.ts";
 
 const runFlags = {
@@ -112,7 +112,6 @@ export async function scanOnce(
   };
   await scanGuard(guard, { ...issuer, warn }, { kind: "scan", every: intervalSeconds, accept }, (result) => {
     printScanResult(result, output);
-    warnOfVault(guard.state.settings(), output);
     if (result.scan === 1) printFileOffer(guard, result.notices, output);
     if (result.alarms.some(({ reasons }) => reasons.some((reason) => !ownReasons.includes(reason)))) exitCode = 1;
     else exitCode = result.hasRules ? 0 : 3;
@@ -131,7 +130,6 @@ async function runGuardService({
   const pollSeconds = parseWholeNumber(options.poll, "--poll", 1, 3600);
   const { name, vouchToken } = guard.state.settings();
   const listenSettings = vouchToken === undefined ? undefined : parseListenOptions(options);
-  warnOfVault(guard.state.settings(), output);
   const issuer = await loadIssuer(options, output);
   const listener = listenSettings && (await listenForVouchers(guard.state, listenSettings));
   const stop = new AbortController();

@@ -1,7 +1,6 @@
 import assert from "node:assert/strict";
 import { mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { type Json, run, startSuite } from "../../../../packages/cli/test-kit/program.ts";
 import { guardOf, sqliteIn, withoutDefaultRules } from "../../test-kit/commands/guard.ts";
@@ -110,39 +109,4 @@ test("the command that guard list prints still works after the column of fixed-f
   const command = /attestry (guard add dropped .*)/.exec(stdout)?.[1] ?? "";
   const { code, stderr } = await run([...command.replaceAll(/["']/g, "").split(" "), ...notaryArgs], { home });
   assert.equal(code, 0, stderr);
-});
-
-test("a guard's state has version 2, which 0.6.0 refuses, only while it has a rule that 0.6.0 lacks", async () => {
-  const guard = guardOf("versioned", home, notaryArgs);
-  const source = deeds("versioned", 2);
-  function readVersion(): unknown {
-    const data = notaryArgs[notaryArgs.indexOf("--data") + 1] as string;
-    using db = new DatabaseSync(join(data, "guards", "versioned", "state.db"));
-    return db.prepare("PRAGMA user_version").get()?.["user_version"];
-  }
-
-  await guard.begin(...source, "--rule", "deeds:fixed:owner", ...withoutDefaultRules);
-  sql("versioned.db", "UPDATE deeds SET status = 'returned'");
-  await guard.scan();
-  assert.equal(readVersion(), 1);
-
-  assert.equal((await guard.call("suggest", "--accept", "deeds:no-delete")).code, 0);
-  assert.equal(readVersion(), 2);
-
-  await guard.call("add", ...source, "--replace", "--rule", "deeds:append-only");
-  assert.equal(readVersion(), 1);
-
-  await guard.call("add", ...source, "--replace", "--file", "deeds:status=.", "--rule", "deeds:fixed-files");
-  assert.equal(readVersion(), 2);
-});
-
-test("--vault works, and warns at each use", async () => {
-  for (const args of [
-    ["add", "vaulted", ...deeds("vaulted", 2), "--vault", "general"],
-    ["scan", "vaulted"],
-  ]) {
-    const { code, stderr } = await run(["guard", ...args, ...notaryArgs], { home });
-    assert.equal(code, 0);
-    assert.match(stderr, /a restore of the server loses .* Use --keep instead/);
-  }
 });

@@ -103,10 +103,10 @@ test("new settings say what they drop, and a restart does not", async (t) => {
 });
 
 test("each option is stored, and the password's file by its whole path", async (t) => {
-  const options = { ignore: ["*.seen"], keep: true, vault: "land-records", rate: 5 };
+  const options = { ignore: ["*.seen"], keep: true, rate: 5 };
   const { state } = await createSampleGuard(t, { ...options, passwordFile: "password" });
-  const { ignore, keep, vault, rate, passwordFile } = state.settings();
-  assert.deepEqual([{ ignore, keep, vault, rate }, passwordFile], [options, resolve("password")]);
+  const { ignore, keep, rate, passwordFile } = state.settings();
+  assert.deepEqual([{ ignore, keep, rate }, passwordFile], [options, resolve("password")]);
 });
 
 test("a restart keeps the old state as evidence, and begins empty", async (t) => {

@@ -13,10 +13,10 @@ import { type GuardPlan, type PlannedTable, type PlanRequest, planGuard } from "
 import { findNewestLoggedHash, type GuardIssuer } from "./register-scans.ts";
 import type { Guard } from "./scan-guard.ts";
 import { type Drivers, isPostgres, parseSource } from "./sources/open-snapshot.ts";
-import { guardFolderOf, hasGuardState, openGuardState, storeSettings, withGuardLock } from "./state/guard-state.ts";
+import { guardFolderOf, hasGuardState, openGuardState, withGuardLock } from "./state/guard-state.ts";
 import { checkReplicationServer, dropSlot } from "./stream/replication-slot.ts";
 
-export interface AddOptions extends PlanRequest, Pick<GuardSettings, "name" | "keep" | "vault" | "rate"> {
+export interface AddOptions extends PlanRequest, Pick<GuardSettings, "name" | "keep" | "rate"> {
   /** The data folder. */
   readonly data: string;
   readonly vouch?: boolean | undefined;
@@ -67,7 +67,7 @@ export async function addGuard(
     existing === "replace",
     drivers,
   );
-  const { all, ignore, keep, vault, rate } = options;
+  const { all, ignore, keep, rate } = options;
   const newSettings: GuardSettings = {
     name,
     secret: randomBytes(32).toString("hex"),
@@ -78,7 +78,6 @@ export async function addGuard(
     ignore,
     publication,
     keep,
-    vault,
     rate,
     follows: previousScanHash,
   };
@@ -91,11 +90,11 @@ export async function addGuard(
         options.vouch && oldSettings?.vouchToken === undefined ? randomBytes(32).toString("hex") : undefined;
       const vouchToken = options.vouch ? (oldSettings?.vouchToken ?? hash("sha256", token ?? "")) : undefined;
       if (oldSettings?.publication !== undefined && publication === undefined) await dropSlot(oldSettings, drivers);
-      storeSettings(state, {
+      state.write("settings", {
         ...newSettings,
         ...(oldSettings && { secret: oldSettings.secret, follows: oldSettings.follows }),
         vouchToken,
-      });
+      } satisfies GuardSettings);
       return { tables: plannedTables, dropped, links, token };
     } finally {
       state.close();

@@ -19,7 +19,6 @@ for (const [settings, expected] of [
   [{ ignore: ["*.a", "*.b"], publication: "land" }, "--ignore *.a --ignore *.b --stream land"],
   [{ vouchToken: "its hash" }, "--vouch"],
   [{ keep: true }, "--keep"],
-  [{ keep: true, vault: "land" }, "--vault land"],
 ] satisfies [Partial<GuardSettings>, string][])
   test(`settings are shown as ${expected || "only their source"}, without a secret`, (t) =>
     assert.equal(shown(createState(t, settings)), expected));

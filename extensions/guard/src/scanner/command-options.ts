@@ -1,11 +1,11 @@
 /** A guard's settings as options of `guard add`, with the names that its tables and columns have now. */
-import { hashDocument } from "@attestry/core/row";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { currentNameOf } from "./catalogue/table-names.ts";
 import { createDefaultRules, everyTablePrefix, listAllowedChanges, tableSettingsOf } from "./default-rules.ts";
 import { encodeRule, type GuardRule } from "./guard-settings.ts";
 import type { GuardState } from "./state/guard-state.ts";
 import { readLastScan } from "./state/stored-scans.ts";
+import { hasSettingsOf } from "./state/upgrade-state.ts";
 
 export type CommandOption = readonly [option: string, value?: string | undefined];
 
@@ -21,8 +21,7 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
   const settings = state.settings();
   const lastScan = readLastScan(state);
   // Until their first scan, the settings are newer than the catalogue.
-  const knownTables =
-    lastScan?.settings === hashDocument(JSON.stringify(settings)) ? readCatalogue(state, lastScan).tables : [];
+  const knownTables = hasSettingsOf(state, lastScan) ? readCatalogue(state, lastScan).tables : [];
   const byName = new Map(knownTables.map((knownTable) => [knownTable.name, knownTable]));
   const tables = settings.tables.map((tableSettings) => {
     const knownTable = byName.get(tableSettings.name);
@@ -80,8 +79,7 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
     ...(settings.ignore ?? []).flatMap((pattern) => valueOption("--ignore", pattern)),
     ...valueOption("--stream", settings.publication),
     ...flagOption("--vouch", settings.vouchToken !== undefined),
-    ...flagOption("--keep", settings.keep && settings.vault === undefined),
-    ...valueOption("--vault", settings.vault),
+    ...flagOption("--keep", settings.keep),
     ...valueOption("--rate", settings.rate),
   ];
   return { names: tables.map(({ name }) => name), options };

@@ -1,6 +1,6 @@
 /** A guard's settings. Each scan registers their hash, so any change to them is detected. */
 import { AttestryError } from "@attestry/core";
-import type { ScanFinding } from "@attestry/core/row";
+import { hashDocument, type ScanFinding } from "@attestry/core/row";
 
 /** The rules that name no column. */
 const tableRuleKinds = ["append-only", "no-delete", "fixed-files"] as const;
@@ -51,8 +51,6 @@ export interface GuardSettings {
   readonly vouchToken?: string | undefined;
   /** Whether the rows' values are kept, so that earlier ones can be proved. */
   readonly keep?: boolean | undefined;
-  /** If set, values that are no longer current are moved to the vault, under this record class. */
-  readonly vault?: string | undefined;
   /** The most rows to read in a second. */
   readonly rate?: number | undefined;
   /** The proposals that a person accepted last. The scan that follows scan `after` reports them. */
@@ -60,6 +58,8 @@ export interface GuardSettings {
   /** The hash of the last scan of an earlier guard of this name, whose state is lost. */
   readonly follows?: string | undefined;
 }
+
+export const hashSettings = (settings: GuardSettings): string => hashDocument(JSON.stringify(settings));
 
 /** Checks a guard's name, which is used in a folder name, a subject and a replication slot's name. @throws USAGE */
 export function checkGuardName(name: string): void {

@@ -11,7 +11,8 @@ import { proveRow, type RowProofRequest } from "./prove-row.ts";
 
 /** Returns the values of a proof, which must lead to its scan's entry in the log. */
 async function prove(guard: SampleGuard, question: Partial<RowProofRequest> = {}) {
-  const { notary, vault } = guard.notary.issuer;
+  const { notary } = guard.notary.issuer;
+  const vault = () => guard.notary.vault;
   const { row, text } = await proveRow(guard, notary, { table: "deeds", key: "1", vault, purpose: "", ...question });
   assert.equal(encodeHex(readRowProof(text).digest), guard.notary.entries[row.scan - 1]?.hash);
   return { ...row, text };

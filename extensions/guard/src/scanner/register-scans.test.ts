@@ -150,3 +150,11 @@ test("nothing is proved before the first scan", async (t) => {
       message: /No scan is registered/,
     });
 });
+
+test("an issuer's certificate goes with each scan", async (t) => {
+  const guard = await createSampleGuard(t);
+  const certificate = Buffer.from("the clerk's certificate");
+  Object.assign(guard.notary.issuer, { chain: [certificate] });
+  await guard.scan();
+  assert.ok(Buffer.from(await guard.notary.client.proofFile(0)).includes(certificate));
+});

@@ -3,7 +3,7 @@
  * must also be in the guard's local state.
  */
 import { type AttestryError, decodeHex, type Signer, signStatement } from "@attestry/core";
-import type { NotaryClient, VaultClient } from "@attestry/core/client";
+import type { NotaryClient } from "@attestry/core/client";
 import { guardSubject, scanContentType } from "@attestry/core/row";
 import { findScanEntry, listLoggedScans } from "./correct-entries.ts";
 import { usageError } from "./guard-settings.ts";
@@ -17,26 +17,23 @@ export interface GuardIssuer {
   /** The issuer's name in the statements (the CWT claim `iss`). */
   readonly issuer: string;
   readonly chain?: readonly Uint8Array[] | undefined;
-  /** Opens the notary's vault. This needs a token, so it is called only when there are values to store. */
-  vault(): VaultClient;
   /** Warns the user of a failure that leaves the scan valid. The next scan retries what failed. */
   warn(message: string, error: unknown): void;
   /** Adds advice for the user to the error with which the notary refused a statement. */
   explainRefusal?(error: AttestryError): AttestryError;
 }
 
-export function signContent(
-  { signer, issuer, chain }: GuardIssuer,
-  subject: string,
-  digest: Uint8Array,
-  contentType: string,
-): Promise<Uint8Array> {
+export function signScan({ signer, issuer, chain }: GuardIssuer, name: string, hash: string): Promise<Uint8Array> {
   const issuedAt = Math.floor(Date.now() / 1000);
-  return signStatement({ issuer, subject, digest, contentType, issuedAt }, signer, { ...(chain && { chain }) });
+  const claims = {
+    issuer,
+    subject: guardSubject(name),
+    digest: decodeHex(hash),
+    contentType: scanContentType,
+    issuedAt,
+  };
+  return signStatement(claims, signer, { ...(chain && { chain }) });
 }
-
-export const signScan = (issuer: GuardIssuer, name: string, hash: string): Promise<Uint8Array> =>
-  signContent(issuer, guardSubject(name), decodeHex(hash), scanContentType);
 
 /** The hash of the newest scan in the log by this issuer and for the guard `name`. */
 export async function findNewestLoggedHash(

@@ -19,7 +19,6 @@ import {
   withGuardLock,
 } from "./state/guard-state.ts";
 import { readLastScanNumber } from "./state/stored-scans.ts";
-import { moveToVault } from "./vaulted-values.ts";
 
 export interface Guard {
   readonly state: GuardState;
@@ -76,8 +75,5 @@ export function scanGuard(
       onResult({ ...result, notices: [...result.notices, ...undelivered] });
       state.write("told", newestNumber);
     }
-    await moveToVault(state, issuer, options.signal).catch((error: unknown) =>
-      issuer.warn("Earlier values could not be moved to the vault. They stay here until the next scan.", error),
-    );
   });
 }

@@ -5,20 +5,20 @@ import { DatabaseSync } from "node:sqlite";
 import { before, describe, type TestContext, test } from "node:test";
 import { AttestryError } from "@attestry/core";
 import { createSuiteScope } from "../../../../packages/files/test-kit/suite-scope.ts";
+import { moveToMemoryVault } from "../../test-kit/moved-values.ts";
 import { createSampleGuard, deeds, editState, holdLock, type SampleGuard } from "../../test-kit/sample-guard.ts";
 import { eraseRow, proveRow } from "./prove-row.ts";
 import { cellSaltOf, toBufferView } from "./state/cells.ts";
 import type { ErasureResult } from "./vaulted-values.ts";
 
-const withVault = { keep: true, vault: "land-records" };
-
 function erase(guard: SampleGuard, request: Partial<Parameters<typeof eraseRow>[2]> = {}): Promise<ErasureResult> {
   const order = { order: "order 7", purpose: "expungement", isConfirmed: true };
-  return eraseRow(guard, guard.notary.issuer.vault, { table: "deeds", key: "1", ...order, ...request });
+  return eraseRow(guard, () => guard.notary.vault, { table: "deeds", key: "1", ...order, ...request });
 }
 
 async function provedOwner(guard: SampleGuard, scan: number, key = "1", table = "deeds"): Promise<unknown> {
-  const { notary, vault } = guard.notary.issuer;
+  const { notary } = guard.notary.issuer;
+  const vault = () => guard.notary.vault;
   return (await proveRow(guard, notary, { table, key, scan, vault, purpose: "" })).row.values["owner"];
 }
 
@@ -30,11 +30,12 @@ function stored({ state, notary }: SampleGuard): unknown {
 /** Deed 1 is Ada's in scan 1, Cy's in scans 2 and 3, and Di's since. Deed 2 and lien 1 change in scan 2. */
 async function createHistory(scope: Parameters<typeof createSampleGuard>[0]): Promise<SampleGuard> {
   const liens = "CREATE TABLE liens (id INTEGER PRIMARY KEY, owner TEXT); INSERT INTO liens VALUES (1, 'First Bank')";
-  const guard = await createSampleGuard(scope, withVault, deeds + liens);
+  const guard = await createSampleGuard(scope, { keep: true }, deeds + liens);
   await guard.scan();
   await guard.scan("UPDATE deeds SET owner = 'Cy Reed'; UPDATE liens SET owner = 'Second Bank'");
   await guard.scan();
   await guard.scan("UPDATE deeds SET owner = 'Di Stone' WHERE id = 1");
+  moveToMemoryVault(guard);
   return guard;
 }
 
@@ -116,11 +117,6 @@ describe("an erasure that is not carried out", () => {
     assert.equal((await erase(guard, { isConfirmed: false })).objects.length, 2);
   });
 
-  test("is refused while a version has not reached the vault, which would log the order", async (t) => {
-    editState(t, guard.state, `UPDATE earlier SET kept = '["1","Cy Reed","100"]' WHERE since = 2`);
-    await assertRefused({ code: "USAGE", message: /not reached the vault/ });
-  });
-
   test("leaves the state as it is if the vault refuses", async (t) => {
     t.mock.method(guard.notary.vault, "erase", () => Promise.reject(new AttestryError("POLICY_FORBIDDEN")));
     await assertRefused({ code: "POLICY_FORBIDDEN" });
@@ -161,6 +157,14 @@ test("erasing a row takes every earlier version, every copy in the vault, and th
       assert.deepEqual(cellSaltOf(toBufferView(cells as Uint8Array), column), Buffer.alloc(16));
 
   assert.deepEqual(await erase(guard), { versions: erased.versions, objects: [] }, "it can be repeated");
+});
+
+test("one erasure takes a row's versions in the vault and those in the state", async (t) => {
+  const guard = await createHistory(t);
+  await guard.scan("DELETE FROM deeds WHERE id = 1");
+  const { versions, objects } = await erase(guard);
+  assert.deepEqual([versions.length, objects.length], [3, 2]);
+  for (const scan of [1, 2, 4]) await assert.rejects(provedOwner(guard, scan), { code: "POLICY_ERASED" });
 });
 
 test("erased values are in none of the guard's files, even in pages that were freed earlier", async (t) => {

@@ -1,20 +1,15 @@
 /**
- * Earlier values in the notary's vault (docs/reference/guard-reference.md). Each version of a row is an object of its own, so that it
- * can be held or erased alone. The state keeps the object's hash in place of the values.
+ * Reads and erases a row's earlier values (docs/reference/guard-reference.md). They are in the guard's state, unless the
+ * state has the hash of an object in the notary's vault in their place (docs/format/guard.md).
  */
 
-import { createHmac } from "node:crypto";
-import { AttestryError, decodeHex, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
+import { AttestryError, decodeHex, encodeHex, isAttestryError, sha256 } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { exactObject, parseSettings, v } from "@attestry/core/internal/schema";
-import { storeBytes } from "@attestry/core/internal/store";
-import { guardSubject, type TableDescription } from "@attestry/core/row";
-import { usageError } from "./guard-settings.ts";
-import { type GuardIssuer, signContent } from "./register-scans.ts";
+import type { TableDescription } from "@attestry/core/row";
 import type { Row } from "./sources/snapshot.ts";
 import { createKeyHasher, mapValueOf, toBufferView } from "./state/cells.ts";
 import { type GuardState, stateMismatchError, withGuardLock } from "./state/guard-state.ts";
-import { readScan } from "./state/stored-scans.ts";
 import { wipeBaselines } from "./state/unchecked-cells.ts";
 
 /** The content of the column `kept`: the row's values, the hash of their object in the vault, or an erasure marker. */
@@ -33,7 +28,6 @@ interface EarlierVersion {
   readonly tbl: number;
   readonly name: string;
   readonly key: string;
-  readonly text: string;
   readonly since: number;
   readonly until: number;
   readonly cells: Uint8Array;
@@ -42,51 +36,6 @@ interface EarlierVersion {
 
 const selectEarlierSql = "SELECT earlier.*, name FROM earlier JOIN tables ON id = tbl";
 const whereVersionSql = "WHERE tbl = ? AND key = ? AND since = ?";
-const contentType = "application/json";
-const uploadConcurrency = 16;
-
-/** Moves values that are no longer current to the vault. It is safe to interrupt. The caller holds the guard's lock. */
-export async function moveToVault(state: GuardState, issuer: GuardIssuer, signal?: AbortSignal): Promise<void> {
-  const { vault: recordClass, name } = state.settings();
-  if (recordClass === undefined) return;
-  const selectBatch = state.db.prepare(`${selectEarlierSql} WHERE kept GLOB '[[]*' LIMIT ${uploadConcurrency}`);
-  const update = state.db.prepare(`UPDATE earlier SET kept = ? ${whereVersionSql}`);
-  async function move(version: EarlierVersion): Promise<void> {
-    const content = encodeVaultContent(state, version);
-    const digest = sha256(content);
-    const subject = `${guardSubject(name)}/${encodeHex(digest).slice(0, 16)}`;
-    const statement = await signContent(issuer, subject, digest, contentType);
-    await storeBytes(issuer.vault(), content, {
-      contentType,
-      recordClass: recordClass as string,
-      purpose: `earlier values of the guard ${name}`,
-      signStatement: async () => statement,
-      retryDelayMs: () => undefined, // the next scan tries again
-    });
-    update.run(JSON.stringify({ vault: encodeHex(digest) }), version.tbl, version.key, version.since);
-  }
-  for (let versions = selectBatch.all(); versions.length > 0 && !signal?.aborted; versions = selectBatch.all()) {
-    const outcomes = await Promise.allSettled((versions as unknown as EarlierVersion[]).map(move));
-    for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
-  }
-}
-
-/**
- * The content of a version's object in the vault. It is deterministic, so that an erasure, which searches by hash, also
- * finds a duplicate that a crash left there.
- */
-function encodeVaultContent(
-  state: GuardState,
-  { name: table, text: key, since, until, cells, kept }: EarlierVersion,
-): Uint8Array {
-  const { name: guard, secret } = state.settings();
-  // The content's hash is public, so the values must not be guessable from it.
-  const salt = createHmac("sha256", Buffer.from(secret, "hex")).update("kept ").update(cells).digest("hex");
-  const columns = readScan(state, since).tables.find(({ name }) => name === table)?.columns ?? [];
-  const header = { format: "attestry-kept-row/1", guard, table, key, since, until, salt };
-  const values: unknown = JSON.parse(kept as string);
-  return encodeUtf8(`${JSON.stringify({ ...header, columns: columns.map(({ name }) => name), values })}\n`);
-}
 
 /**
  * A version's values, from the state or the vault. The caller checks each against its cell.
@@ -136,7 +85,7 @@ export interface ErasureResult {
 /**
  * Erases a row's earlier versions: first in the vault, which logs the order, and then their values and salts in the
  * state. Their hashes stay, so all other rows can still be proved. Safe to repeat.
- * @throws NOT_FOUND, USAGE, POLICY_RETAINED, CONFLICT_LOCKED
+ * @throws NOT_FOUND, POLICY_RETAINED, CONFLICT_LOCKED
  */
 export function eraseEarlierVersions(
   state: GuardState,
@@ -150,9 +99,6 @@ export function eraseEarlierVersions(
       const storedValues = text === null ? null : parseStoredValues(text);
       if (storedValues !== null && "vault" in storedValues)
         objects.push(...(await vault().find({ hash: decodeHex(storedValues.vault), state: "whole" })).objects);
-      const { name, vault: recordClass } = state.settings();
-      if (Array.isArray(storedValues) && recordClass !== undefined)
-        throw usageError(`Some of these values have not reached the vault yet. First run: attestry guard scan ${name}`);
     }
     for (const object of objects) checkErasable(object);
     if (erasure.isConfirmed) {

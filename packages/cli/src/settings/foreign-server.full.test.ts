@@ -49,7 +49,7 @@ const argsByCommand: Readonly<Record<string, string>> = {
   "ledger approve-rules": `land --ledger ${server}`,
   "ledger connect": "connection",
   "witness add": server,
-  "guard add": "added --source sqlite:added.db --table deeds --vault general",
+  "guard add": "added --source sqlite:added.db --table deeds",
   "register show": "land 1",
   "register find": "land Ana",
   "register day-book": "land",

@@ -11,13 +11,14 @@ import { listUnguardedLinks, openTableSnapshot } from "../catalogue/locate-table
 import { createNameResolver } from "../catalogue/table-names.ts";
 import { withCurrentColumnNames } from "../command-options.ts";
 import { tableSettingsOf } from "../default-rules.ts";
-import type { GuardSettings } from "../guard-settings.ts";
+import { type GuardSettings, hashSettings } from "../guard-settings.ts";
 import { type Drivers, dialectOf } from "../sources/open-snapshot.ts";
 import { createKeyHasher } from "../state/cells.ts";
 import { createChangeWriter } from "../state/change-list.ts";
 import { type GuardState, setJournalMode } from "../state/guard-state.ts";
 import { type StoredScan, storeScan } from "../state/stored-scans.ts";
 import { pruneUncheckedCells } from "../state/unchecked-cells.ts";
+import { hasSettingsOf } from "../state/upgrade-state.ts";
 import { openReplicationStream, type StreamPosition } from "../stream/replication-slot.ts";
 import { openVoucherMatcher } from "../vouch/voucher-matcher.ts";
 import { createBucketSorter, openScratchFile } from "./bucket-sorter.ts";
@@ -55,13 +56,12 @@ export async function runStep(
 ): Promise<void> {
   const { every: intervalSeconds = null, signal } = options;
   const settings = state.settings();
-  const settingsHash = hashDocument(JSON.stringify(settings));
   const accepted = acceptUncheckedRows(readCatalogue(state, lastScan), options.accept);
   const baseline = {
     settings,
     lastScan,
     catalogue: accepted.catalogue,
-    isSameSettings: lastScan?.settings === settingsHash,
+    isSameSettings: hasSettingsOf(state, lastScan),
   };
   const { publication } = settings;
   await using resources = new AsyncDisposableStack();
@@ -142,7 +142,7 @@ export async function runStep(
       kind,
       previous: lastScan?.hash ?? settings.follows ?? null,
       time: new Date(snapshot.time).toISOString(),
-      settings: settingsHash,
+      settings: hashSettings(settings),
       catalogue: storeCatalogue(state, catalogue),
       tables: texts.tables.map(hashDocument),
       stream: streamRead === undefined ? null : { position: streamRead.position.done, gap: streamRead.gap },

@@ -11,6 +11,7 @@ import { hasCode } from "@attestry/core/internal/fallback";
 import { makeFolder, readSqliteVersion } from "@attestry/files";
 import { lockFile, sqliteFaultOf } from "@attestry/files/internal/sqlite";
 import { checkGuardName, type GuardSettings } from "../guard-settings.ts";
+import { upgradeState } from "./upgrade-state.ts";
 
 export interface GuardState {
   readonly db: DatabaseSync;
@@ -35,17 +36,12 @@ const schema = `
     PRIMARY KEY (tbl, key)) STRICT, WITHOUT ROWID;
   CREATE TABLE earlier (tbl INTEGER, key TEXT, text TEXT NOT NULL, since INTEGER, cells BLOB NOT NULL, kept TEXT,
     until INTEGER NOT NULL, PRIMARY KEY (tbl, key, since)) STRICT, WITHOUT ROWID;
-  CREATE INDEX earlier_with_values ON earlier (tbl) WHERE kept GLOB '[[]*';
   CREATE TABLE buckets (tbl INTEGER, until INTEGER, prefix TEXT, since INTEGER NOT NULL, hash BLOB NOT NULL,
     PRIMARY KEY (tbl, until, prefix)) STRICT, WITHOUT ROWID;
   CREATE TABLE changes (scan INTEGER, seq INTEGER, tbl TEXT NOT NULL, key TEXT NOT NULL, kind TEXT NOT NULL,
     columns TEXT NOT NULL, reasons TEXT NOT NULL, otherwise TEXT, xid INTEGER, PRIMARY KEY (scan, seq)) STRICT, WITHOUT ROWID;
   CREATE TABLE used_vouchers (id INTEGER PRIMARY KEY) STRICT;
   PRAGMA user_version = 1;`;
-
-/** Earlier versions lack this table and do not mind it, so it is no new version of the state. */
-const uncheckedSchema = `CREATE TABLE IF NOT EXISTS unchecked (tbl TEXT, key TEXT, col TEXT, scan INTEGER NOT NULL,
-  type TEXT, cell BLOB, PRIMARY KEY (tbl, key, col)) STRICT, WITHOUT ROWID`;
 
 /** @param dataFolder the data folder @throws USAGE for a wrong name */
 export function guardFolderOf(dataFolder: string, name: string): string {
@@ -64,7 +60,7 @@ export function stateMismatchError(detail: string): AttestryError {
   return new AttestryError("VERIFY_AUDIT", `The guard's own state differs from the log: ${detail}. ${hint}`);
 }
 
-/** Opens the state, and creates it if there is none. @throws FATAL_VERSION */
+/** Opens the state in today's form, and creates it if there is none. @throws FATAL_VERSION */
 export function openGuardState(folder: string): GuardState {
   const scratchFolder = join(folder, "scratch");
   makeFolder(scratchFolder, 0o700);
@@ -72,10 +68,8 @@ export function openGuardState(folder: string): GuardState {
   try {
     db.exec(`PRAGMA page_size = 16384; PRAGMA journal_mode = WAL; PRAGMA synchronous = EXTRA; PRAGMA fullfsync = ON;
       PRAGMA secure_delete = FAST; PRAGMA journal_size_limit = 16777216; PRAGMA cache_size = -8192; PRAGMA temp_store = MEMORY`);
-    const version = readSqliteVersion(db);
-    if (version === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
-    else if (version !== 1 && version !== 2) throw new AttestryError("FATAL_VERSION");
-    db.exec(uncheckedSchema);
+    if (readSqliteVersion(db) === 0) db.exec(`BEGIN IMMEDIATE; ${schema} COMMIT`);
+    upgradeState(db);
   } catch (error) {
     db.close();
     throw isBusy(error) ? scanInProgressError() : translateStorageError(error, folder);
@@ -97,13 +91,6 @@ export function openGuardState(folder: string): GuardState {
     write: (name, value) => void db.prepare("REPLACE INTO meta VALUES (?, ?)").run(name, JSON.stringify(value ?? null)),
     close: () => db.close(),
   };
-}
-
-/** Version 2 has rules that 0.6.0 lacks. With them, 0.6.0 would sign a scan that no version can read. */
-export function storeSettings(state: GuardState, settings: GuardSettings): void {
-  const kinds = settings.tables.flatMap(({ rules }) => rules.map(({ kind }) => kind));
-  state.db.exec(`PRAGMA user_version = ${kinds.includes("no-delete") || kinds.includes("fixed-files") ? 2 : 1}`);
-  state.write("settings", settings);
 }
 
 const isBusy = (error: unknown): boolean => sqliteFaultOf(error) === "busy";

@@ -1,14 +1,15 @@
 /** Reads a guard's scans for proposals, and stores those that a person accepts. */
-import { hashDocument, type ScanFinding } from "@attestry/core/row";
+import type { ScanFinding } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "../catalogue/known-catalogue.ts";
 import { createNameResolver, findKnownTable } from "../catalogue/table-names.ts";
 import { tableSettingsOf } from "../default-rules.ts";
-import { type GuardRule, isIgnored, usageError } from "../guard-settings.ts";
+import { type GuardRule, type GuardSettings, isIgnored, usageError } from "../guard-settings.ts";
 import { qualifiedNameOf } from "../sources/snapshot.ts";
 import { readChanges } from "../state/change-list.ts";
-import { type GuardState, storeSettings, withGuardLock } from "../state/guard-state.ts";
+import { type GuardState, withGuardLock } from "../state/guard-state.ts";
 import { readLastScan, readLastScanNumber, readScan } from "../state/stored-scans.ts";
+import { hasSettingsOf } from "../state/upgrade-state.ts";
 import { countChange, type Proposal, proposeRules, type TableActivity } from "./propose-rules.ts";
 
 export interface Suggestions {
@@ -38,7 +39,7 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
     throw usageError(
       `Proposals come from the changes between scans. Run attestry guard scan ${settings.name} after some work.`,
     );
-  if (lastScan.settings !== hashDocument(JSON.stringify(settings)))
+  if (!hasSettingsOf(state, lastScan))
     throw usageError(`The settings have changed since the last scan. First: attestry guard scan ${settings.name}`);
   const catalogue = readCatalogue(state, lastScan);
   const nameOf = createNameResolver(catalogue);
@@ -129,7 +130,7 @@ export function acceptProposals(
       },
     );
     const accepted = { after: readLastScanNumber(state), findings };
-    storeSettings(state, { ...settings, tables: [...tables.values()], ignore, accepted });
+    state.write("settings", { ...settings, tables: [...tables.values()], ignore, accepted } satisfies GuardSettings);
     return selectedProposals;
   });
 }

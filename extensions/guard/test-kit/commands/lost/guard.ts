@@ -2,6 +2,7 @@
 
 import type { Office, Scenario } from "../../../../../packages/cli/test-kit/lost/trial.ts";
 import type { Json } from "../../../../../packages/cli/test-kit/program.ts";
+import { moveToServerVault } from "../../moved-values.ts";
 import { guardOf, sqliteIn } from "../guard.ts";
 
 /** Guards a table, scans it, and then changes a row. */
@@ -21,12 +22,10 @@ async function objectsOf(office: Office, id: string): Promise<Json[]> {
 
 export const guardScenarios: Readonly<Record<string, Scenario>> = {
   async "guard scan"(office, id) {
-    await changed(office, id, "--vault", "general");
+    await changed(office, id);
     return {
       args: id,
-      isDone: async () =>
-        (await stateOf(office, id)).scans.some((scan: Json) => scan.changed === 1) &&
-        (await objectsOf(office, id)).length > 0,
+      isDone: async () => (await stateOf(office, id)).scans.some((scan: Json) => scan.changed === 1),
     };
   },
 
@@ -72,8 +71,9 @@ export const guardScenarios: Readonly<Record<string, Scenario>> = {
   },
 
   async "guard prove"(office, id) {
-    await changed(office, id, "--vault", "general");
+    await changed(office, id, "--keep");
     await office.must(`guard scan ${id}`);
+    await moveToServerVault(id, office);
     const [object] = await objectsOf(office, id);
     return {
       args: `${id} deeds 1 --scan 1 --out ${id}.json`,
@@ -82,8 +82,9 @@ export const guardScenarios: Readonly<Record<string, Scenario>> = {
   },
 
   async "guard erase"(office, id) {
-    await changed(office, id, "--vault", "general");
+    await changed(office, id, "--keep");
     await office.must(`guard scan ${id}`);
+    await moveToServerVault(id, office);
     return {
       args: `${id} deeds 1 --order 12 --purpose sealed --yes`,
       isDone: async () => (await objectsOf(office, id)).map(({ state }) => state).join() === "erased",
