@@ -55,8 +55,6 @@ export function mergeTemplate(input: MergeInput, order: "append" | "shipped"): M
 
   function mergeValues({ base, shipped, own }: MergeInput<unknown>, path: string[]): unknown {
     if (countDifferences(base, shipped) === 0 || countDifferences(own, shipped) === 0) return own;
-    // An office keeps a step that the template has dropped, since its staff and its programs may use it.
-    if (shipped === undefined && path.length === 2 && path[0] === "steps") return own;
     if (isObject(base) && isObject(shipped) && isObject(own)) return mergeObjects({ base, shipped, own }, path);
     if (countDifferences(base, own) === 0) return shipped;
     if (isTextList(base) && isTextList(shipped) && isTextList(own) && !indivisibleLists.includes(path.at(-1) ?? ""))

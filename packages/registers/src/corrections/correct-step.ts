@@ -21,6 +21,7 @@ import {
 import type { MistakenStep } from "../model/corrected-history.ts";
 import { readFieldValues, setsField } from "../records/field-values.ts";
 import { textField } from "../records/mentions.ts";
+import { findStepRule } from "../store/state/dropped-steps.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctionError, laterEntryError } from "./correction-error.ts";
 import { checkNobodyRelied, listLaterSteps } from "./undo-step.ts";
@@ -68,15 +69,15 @@ async function correctFields(
     const value = tidyText(typedValue) || removedValue;
     if (value === (Object.hasOwn(currentValues, name) ? currentValues[name] : removedValue)) return [];
 
-    checkFieldBelongsToStep(mistaken, name);
+    checkFieldBelongsToStep(context, mistaken, name);
     checkValue(context, mistaken, name, value);
     return [{ name, digest: draft.hashValue(name, value) }];
   });
 }
 
-function checkFieldBelongsToStep(mistaken: MistakenStep, field: string): void {
+function checkFieldBelongsToStep({ ruleBook }: ReadContext, mistaken: MistakenStep, field: string): void {
   const { rules, history, step } = mistaken;
-  const rule = rules.steps[step.parsedStep.name];
+  const rule = findStepRule(ruleBook, rules, step.parsedStep);
   const isReserved = isNameField(field) || field === correctionReasonField;
   if (isReserved || !(step === history[0] || (rule !== undefined && allows(rule, "set", field))))
     throw correctionError("value", `This entry has no field "${field}". Choose the entry that set it.`, { field });

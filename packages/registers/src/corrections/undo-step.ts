@@ -5,6 +5,7 @@ import { type Change, isNameField, type RecordState, type Step } from "@attestry
 import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { replayUntil } from "../records/audience/records-before-step.ts";
+import { findReplayRules } from "../store/state/dropped-steps.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { laterEntryError } from "./correction-error.ts";
 import { findMatch } from "./record-difference.ts";
@@ -56,7 +57,7 @@ export async function replayWithout(context: ReadContext, mistaken: MistakenStep
   if (replayed === undefined) throw new TypeError("the step opens its record, so there is no earlier version");
 
   for (const { number, parsedStep, registeredStep } of listLaterSteps(mistaken, start)) {
-    const rules = context.ruleBook.rulesOf(record.register, parsedStep.rules);
+    const rules = findReplayRules(context.ruleBook, parsedStep);
     const { from = [], to } = rules.steps[parsedStep.name] ?? {};
     // Issuing a certificate, for example, has changed nothing.
     if (parsedStep.change.length === 0 && to === undefined) continue;

@@ -125,7 +125,7 @@ export async function planProposals(
     ...(isInForce && doubtfulMarks.length === marks.length ? unmarkedBirths : []).map(
       (birth): Proposal => ({ birth, name: markStep, change: { verb: "add", kind: deceasedKind } }),
     ),
-    // Only the rules of versions 0.5.0 and 0.6.0 have a step that removes the mark.
+    // A correction cancels the mark, unless the register's rules have a step that removes it.
     ...doubtfulMarks.map(({ birth, id, number }): Proposal => {
       const step = unmarkStep === undefined ? { name: correctionStepName, cancels: number } : { name: unmarkStep };
       return { birth, ...step, change: { verb: "end", entry: id } };

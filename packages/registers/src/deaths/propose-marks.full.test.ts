@@ -69,6 +69,39 @@ for (const [step, rules] of [
     assert.deepEqual(await office.admin.linkedFrom("deaths", "D1"), { linkedFrom: [] });
   });
 
+test("new rules drop the step that removes a mark: its entry still counts, and two officials correct instead", async (t) => {
+  const office = await openOffice(t, undefined, readReleasedTemplate("births", "0.6.0.rules.json"));
+  const { admin, anybody, server } = office;
+  await admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });
+  async function markAndRevoke(death: string): Promise<void> {
+    await office.registerDeath(death, identityOf("Ana Diaz"));
+    await office.approve("births", await office.awaitProposals("mark-deceased B1"), officer);
+    await office.take({ about: ["deaths", death, "revoke"] }, clerk, officer);
+  }
+  await markAndRevoke("D1");
+  await office.approve("births", await office.awaitProposals("unmark-deceased B1"), officer);
+  await markAndRevoke("D2");
+  await office.awaitProposals("unmark-deceased B1");
+
+  await admin.proposeRulesUpdate("births");
+  for (const { id } of await anybody.proposals("births"))
+    for (const { sign } of [officer, senior]) await anybody.approveRules("births", id, await sign(id));
+  assert.doesNotMatch((await admin.rules("births")).text + (await admin.profile("births")).text, /unmark-deceased/);
+
+  const correction = await office.awaitProposals("correct-mistake B1");
+  await office.approve("births", correction, officer);
+  assert.equal(await office.isMarked("B1"), true);
+  await office.approve("births", correction, senior);
+  assert.equal(await office.isMarked("B1"), false);
+  assert.deepEqual(
+    (await admin.record("births", "B1")).steps.slice(1).map(({ name }) => name),
+    ["mark-deceased", "unmark-deceased", "mark-deceased", "correct-mistake"],
+  );
+
+  await server.close();
+  assert.deepEqual(await findingsOf({ data: server.data }), []);
+});
+
 test("a mark that was made for the second time gets one proposal to cancel it", async (t) => {
   const office = await openOffice(t);
   await office.admin.importRecords("births", { records: [oldRecord("B1", identityOf("Ana Diaz"))] });

@@ -4,7 +4,7 @@ import { parseRules } from "@attestry/core/register";
 import { readReleasedTemplate } from "../../../test-kit/released-template.ts";
 import { findOrderSlip, type OrderSlip, type OrderStepFacts } from "./order-slips.ts";
 
-// Later rules no longer have "withdraw-service".
+// These rules have "withdraw-service", which the template lacks.
 const rules = parseRules(readReleasedTemplate("court-orders", "0.6.0.rules.json"));
 const [yesterday, today, tomorrow] = ["2026-03-01", "2026-03-02", "2026-03-03"];
 const until = (day: string): OrderStepFacts["before"] => ({ "last-day": day });

@@ -22,6 +22,7 @@ import type { CorrectedStep } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { readValueSetBy, setsField } from "../../records/field-values.ts";
 import { lastDayOf } from "../../records/record-expiry.ts";
+import { findStepRule } from "../../store/state/dropped-steps.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { isCaptionSlip } from "./copy-corrections.ts";
 import { describeService, type ServiceEvent } from "./order-service.ts";
@@ -57,7 +58,7 @@ export async function readOrderOutcome(
 ): Promise<OrderOutcome> {
   const { rules } = context.ruleBook.current(record.register);
   const zone = context.timeZone ?? "UTC";
-  const ruleOf = ({ parsedStep }: HistoryStep) => rules.steps[parsedStep.name];
+  const ruleOf = ({ parsedStep }: HistoryStep) => findStepRule(context.ruleBook, rules, parsedStep);
   const dayOf = (step: HistoryStep | undefined): string | undefined =>
     step === undefined || step.isImported
       ? undefined // an import does not say when something happened

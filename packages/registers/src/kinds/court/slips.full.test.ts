@@ -2,7 +2,9 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { type AttestryError, encodeBase64, encodeHex, sha256 } from "@attestry/core";
+import type { MistakeCorrection } from "@attestry/core/client";
 import { appoint, type Change } from "@attestry/core/register";
+import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
 import { startTestServer } from "../../../../server/test-kit/notary.ts";
 import { textOf } from "../../../test-kit/counter.ts";
 import { countyAt, opening } from "../../../test-kit/county.ts";
@@ -25,27 +27,81 @@ async function startCourt(t: TestContext, version = "0.5.0") {
   return { server, clock, ...county, court: await openCourt(server, people) };
 }
 
-test("a register of 0.6.0 keeps its step that withdraws service, when it adopts the new rules", async (t) => {
+test("new rules drop the step that withdraws service: its entries still count, and two officials correct instead", async (t) => {
   const { server, admin, anybody, court } = await startCourt(t, "0.6.0");
-  await admin.proposeRulesUpdate(register);
-  for (const { id } of await anybody.proposals(register))
-    for (const { sign } of [court.judge, court.clerk]) await anybody.approveRules(register, id, await sign(id));
-  assert.match((await admin.rules(register)).text, /correct-mistake/);
-  assert.match((await admin.profile(register)).text, /Withdraw service entered in error/);
-  assert.equal(await anybody.rulesUpdate(register), undefined);
-
   const fields = { ...caption, "served-on": "2024-05-06" };
   await admin.importRecords(register, { records: [{ number: "OLD", holders: [], fields }] });
   const paper = await court.take("OLD", "vary", until("2027-01-01"));
-  await court.take("OLD", "serve", { ...add("service"), set: { "served-on": "2026-03-01" } }, court.clerk);
   const service = async () => (await judgeAsOfficer(server, paper)).behindSteps?.[0]?.order;
-  const change: Change[] = (await admin.record(register, "OLD")).entries.map(({ id }) => ({ verb: "end", entry: id }));
+  const listSteps = async () => (await admin.record(register, "OLD")).steps.map(({ application }) => application);
+  const serve = (day: string) =>
+    court.take("OLD", "serve", { ...add("service"), set: { "served-on": day } }, court.clerk);
 
+  async function correct(correction: Omit<MistakeCorrection, "reason">): Promise<void> {
+    const filed = await admin.correctMistake(register, "OLD", { ...correction, reason: "Entered by mistake." });
+    const approve = async ({ sign }: Person) =>
+      (await anybody.approve(register, filed.application, await sign(hashOf(filed)))).state;
+    assert.deepEqual([await approve(court.judge), await approve(court.clerk)], ["waiting", "registered"]);
+  }
+
+  await court.take("OLD", "correct-slip", { set: { judge: "Hon. Wrong Name" } });
+  await court.take("OLD", "correct-slip", { set: { "served-on": "2024-05-07" } });
+  await serve("2026-03-01");
+  const change: Change[] = (await admin.record(register, "OLD")).entries.map(({ id }) => ({ verb: "end", entry: id }));
   await assert.rejects(court.take("OLD", "withdraw-service", { change }), /Remove the date of service/);
-  await court.take("OLD", "withdraw-service", { change, set: { "served-on": "2024-05-06" } });
-  assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-06" });
+  await court.take("OLD", "withdraw-service", { change, set: { "served-on": "2024-05-07" } });
+  assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-07" });
+  await serve("2026-02-27");
   await court.take("OLD", "withdraw-service", { set: { "served-on": "—" } });
   assert.partialDeepStrictEqual(await service(), { service: "none" });
+
+  await admin.proposeRulesUpdate(register);
+  for (const { id } of await anybody.proposals(register))
+    for (const { sign } of [court.judge, court.clerk]) await anybody.approveRules(register, id, await sign(id));
+  assert.doesNotMatch((await admin.rules(register)).text + (await admin.profile(register)).text, /withdraw-service/);
+  assert.equal(await anybody.rulesUpdate(register), undefined);
+  assert.partialDeepStrictEqual(await service(), { service: "none" });
+
+  const [, , wrongName = 0, ...laterSteps] = await listSteps();
+  const withdrawal = laterSteps.at(-1) ?? 0;
+  assert.equal((await admin.application(register, withdrawal)).state, "registered");
+  await correct({ application: wrongName, cancel: true }); // replays both withdrawals
+  await correct({ application: withdrawal, fields: { "served-on": "2024-05-07" } });
+  assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-07" });
+
+  await serve("2026-02-28");
+  assert.partialDeepStrictEqual(await service(), { servedOn: "2026-02-28" });
+  await correct({ application: (await listSteps()).at(-1) ?? 0, cancel: true });
+  assert.partialDeepStrictEqual(await service(), { servedOn: "2024-05-07" });
+
+  await server.close();
+  assert.deepEqual(await Array.fromAsync(auditData({ data: server.data })), []);
+});
+
+test("a saved profile loses the words of a step that the rules drop, so that it can be saved again", async (t) => {
+  const { admin, anybody, court } = await startCourt(t, "0.7.0");
+  async function approveProposals(): Promise<void> {
+    for (const { id } of await anybody.proposals(register))
+      for (const { sign } of [court.judge, court.clerk]) await anybody.approveRules(register, id, await sign(id));
+  }
+  await court.enter("CV-1");
+  if ((await anybody.rulesUpdate(register)) !== undefined) await admin.proposeRulesUpdate(register);
+  await approveProposals();
+
+  const rules = JSON.parse((await admin.rules(register)).text);
+  const profile = JSON.parse((await admin.profile(register)).text);
+  const withOwnStep = (file: { steps: object }, own: object) =>
+    JSON.stringify({ ...file, approvals: undefined, steps: { ...file.steps, own } });
+  await admin.proposeRules(register, withOwnStep(rules, { from: ["in force"], needs: ["judge"], change: [] }));
+  await approveProposals();
+  await admin.proposeProfile(register, withOwnStep(profile, { label: { en: "Our own step" } }));
+  assert.match((await admin.profile(register)).text, /Our own step/);
+
+  await admin.proposeRules(register, JSON.stringify({ ...rules, approvals: undefined }));
+  await approveProposals();
+  const { text } = await admin.profile(register);
+  assert.doesNotMatch(text, /Our own step/);
+  await admin.proposeProfile(register, text);
 });
 
 test("service is not dated before its order, also under the rules of 0.5.0", async (t) => {
@@ -94,8 +150,8 @@ test("slips in a court's register", async (t) => {
     await assert.rejects(court.take("PO-1", "reinstate", until("2027-01-01")));
     const { changes = [] } = (await anybody.rulesUpdate(register)) ?? {};
     assert.deepEqual(
-      changes.map(({ en }) => /reinstate|correct/.exec(en)?.[0]),
-      ["reinstate", "correct"],
+      changes.map(({ en }) => /reinstate|correct|service/.exec(en)?.[0]),
+      ["reinstate", "correct", "service"],
     );
     await admin.proposeRulesUpdate(register);
     for (const { id } of await anybody.proposals(register))

@@ -6,6 +6,7 @@
 import { previewOutcome } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { isDecided, type RegisterApplication } from "../../store/state/application-state.ts";
+import { findReplayRules } from "../../store/state/dropped-steps.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { readRelatedSteps } from "../related-steps.ts";
 
@@ -49,12 +50,8 @@ export async function replayUntil(
   for (const { number, parsedStep, registeredStep } of steps) {
     const before = records.get(record.number);
     if (before !== undefined && isMatch(before, number)) return before;
-    const outcome = previewOutcome(
-      ruleBook.rulesOf(record.register, parsedStep.rules),
-      parsedStep,
-      [...records.values()],
-      registeredStep.entered,
-    );
+    const rules = findReplayRules(ruleBook, parsedStep);
+    const outcome = previewOutcome(rules, parsedStep, [...records.values()], registeredStep.entered);
     if (outcome === undefined) return undefined;
     for (const after of [outcome.record, ...outcome.closed, ...outcome.opened]) records.set(after.number, after);
   }

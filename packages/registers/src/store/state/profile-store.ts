@@ -72,10 +72,16 @@ export function createProfileStore(
     return origin && origin.pendingRules === undefined ? hashText(origin.template.shipped.profile) : undefined;
   }
 
-  /** Whether the office had the template's present words when it saved that text. Each difference is then its choice. */
+  /**
+   * Whether the office had the template's present words when it saved that text. Each difference is then its choice,
+   * except for the words of a step that the rules have dropped since.
+   */
   async function wasSavedAfterUpdate(register: string, text: string): Promise<boolean> {
     const template = findTemplateHash(register);
     if (access === undefined || template === undefined) return false;
+    const { steps } = ruleBook.current(register).rules;
+    if (Object.keys(parseProfile(text).steps).some((name) => steps[name] === undefined)) return false;
+
     const actions = await access.actions.listAll();
     const textHash = hashText(text);
     return ("knownItems" in actions ? actions.knownItems : actions).some(

@@ -16,9 +16,6 @@ function originOf(...texts: string[]) {
 }
 
 const edit = (text: string, members: object): string => JSON.stringify({ ...JSON.parse(text), ...members });
-/** Registers that have these steps keep them, although today's templates lack them. */
-const undoStepsIn = (steps: object = {}) =>
-  Object.fromEntries(Object.entries(steps).filter(([name]) => ["withdraw-service", "unmark-deceased"].includes(name)));
 const ledger = { chainId: 1, contract: `0x${"1".repeat(40)}` };
 
 for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplateHistories())
@@ -34,27 +31,53 @@ for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplate
       const { text: updatedText = text, conflicts = [] } = originOf(text)?.pendingRules ?? {};
       const updated = parseRules(updatedText);
       assert.deepEqual(conflicts, []);
-      assert.deepEqual({ ...updated.steps }, { ...today.steps, ...undoStepsIn(parseRules(text).steps) });
+      assert.deepEqual({ ...updated.steps }, { ...today.steps });
       for (const member of ["entries", "fields", "visibility", "certificates", "expires"] as const)
         assert.deepEqual(updated[member], today[member], member);
       checkContinuity(parseRules(text), updated);
       assert.equal(originOf(text, updatedText)?.pendingRules, undefined, "it is offered once");
     }
 
-    for (const { version, text: released } of releasedProfiles) {
-      const itsRules = parseRules(releasedRules.find((rules) => rules.version <= version)?.text ?? shipped.rules);
-      const updatedRules = { ...today, steps: { ...today.steps, ...undoStepsIn(itsRules.steps) } };
+    for (const { text: released } of releasedProfiles) {
       const profile = parseProfile(
-        withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, updatedRules),
+        withTemplateWords({ shipped, releasedRules, releasedProfiles, changes }, released, today),
       );
-      checkProfile(profile, updatedRules);
-      assert.deepEqual(
-        { ...profile.steps },
-        { ...parseProfile(shipped.profile).steps, ...undoStepsIn(parseProfile(released).steps) },
-      );
+      checkProfile(profile, today);
+      assert.deepEqual({ ...profile.steps }, { ...parseProfile(shipped.profile).steps });
       assert.deepEqual(profile.fees, parseProfile(released).fees, "an update charges nothing new");
     }
   });
+
+for (const [name, step, version] of [
+  ["births", "unmark-deceased", "0.5.0"],
+  ["births", "unmark-deceased", "0.6.0"],
+  ["court-orders", "withdraw-service", "0.6.0"],
+] as const) {
+  const released = readReleasedTemplate(name, `${version}.rules.json`);
+  const rule = JSON.parse(released).steps[step];
+
+  test(`${step} of ${version} is dropped from a register that kept it when it adopted the rules of 0.7.0`, () => {
+    const later = readReleasedTemplate(name, "0.7.0.rules.json");
+    const adopted = edit(later, { steps: { ...JSON.parse(later).steps, [step]: rule } });
+    const { template, pendingRules } = originOf(released, adopted) ?? assert.fail();
+    const { text, conflicts } = pendingRules ?? assert.fail("nothing is offered");
+    assert.deepEqual([{ ...parseRules(text).steps }, conflicts], [{ ...parseRules(template.shipped.rules).steps }, []]);
+    assert.equal(originOf(released, adopted, text)?.pendingRules, undefined, "it is offered once");
+  });
+
+  test(`${step} of ${version} stays with its words if the office has changed it, and the offer names it`, () => {
+    const own = edit(released, { steps: { ...JSON.parse(released).steps, [step]: { ...rule, days: 7 } } });
+    const { template, pendingRules } = originOf(released, own) ?? assert.fail();
+    const rules = parseRules(pendingRules?.text ?? "");
+    assert.deepEqual([rules.steps[step]?.days, pendingRules?.conflicts], [7, [["steps", step]]]);
+
+    const profile = readReleasedTemplate(name, `${version}.profile.json`);
+    assert.deepEqual(
+      { ...parseProfile(withTemplateWords(template, profile, rules)).steps },
+      { ...parseProfile(template.shipped.profile).steps, [step]: parseProfile(profile).steps[step] },
+    );
+  });
+}
 
 test("the office's own rules stay, also those that it changes after the update", () => {
   const released = readReleasedTemplate("births", "0.4.0.rules.json");

@@ -58,12 +58,27 @@ function findClosest<T>(candidates: readonly T[], distanceOf: (candidate: T) => 
   return candidates[distances.indexOf(Math.min(...distances))];
 }
 
+const stepsOf = (file: JsonObject): JsonObject => (file["steps"] ?? {}) as JsonObject;
+
+/**
+ * A register may still have a step that the template dropped before `base`. That step is the template's too, so the merge
+ * must find it in `base`. It then removes the step, unless the office has changed it.
+ */
+function withDroppedSteps(base: JsonObject, own: JsonObject, { shipped, releasedRules }: TemplateHistory): JsonObject {
+  const shippedSteps = stepsOf(JSON.parse(shipped.rules));
+  const droppedSteps = releasedRules
+    .flatMap(({ text }) => Object.entries(stepsOf(JSON.parse(text))))
+    .filter(([name, rule]) => !Object.hasOwn(shippedSteps, name) && countDifferences(rule, stepsOf(own)[name]) === 0);
+  return { ...base, steps: { ...stepsOf(base), ...Object.fromEntries(droppedSteps) } };
+}
+
 /** Undefined if the template would change nothing. */
-function mergeRules({ shipped, releasedRules }: TemplateHistory, text: string): MergedRules | undefined {
+function mergeRules(template: TemplateHistory, text: string): MergedRules | undefined {
+  const { shipped, releasedRules } = template;
   const own = toComparable(text);
   const baseFile = findClosest(releasedRules, (file) => countDifferences(toComparable(file.text), own));
   if (baseFile === undefined) return undefined;
-  const base = toComparable(baseFile.text);
+  const base = withDroppedSteps(toComparable(baseFile.text), own, template);
   const { merged, conflicts } = mergeTemplate({ base, shipped: toComparable(shipped.rules), own }, "append");
   const changedMembers = [...new Set([...Object.keys(own), ...Object.keys(merged)])].filter(
     (name) => countDifferences(own[name], merged[name]) > 0,
@@ -135,7 +150,14 @@ export function withTemplateWords({ shipped, releasedProfiles }: TemplateHistory
   const base = findClosest([shipped.profile, ...releasedProfiles.map((file) => file.text)].map(wordsOf), (candidate) =>
     countDifferences(candidate, own),
   );
-  const { merged } = mergeTemplate({ base: base ?? own, shipped: wordsOf(shipped.profile), own }, "shipped");
+  const shippedWords = wordsOf(shipped.profile);
+  const { merged: words } = mergeTemplate({ base: base ?? own, shipped: shippedWords, own }, "shipped");
+
+  // A step that the template lacks has its words for as long as the rules have the step.
+  const extraSteps = omitMembers(stepsOf(own), Object.keys(stepsOf(shippedWords)));
+  const removedNames = Object.keys(extraSteps).filter((name) => rules.steps[name] === undefined);
+  const steps = omitMembers({ ...stepsOf(words), ...extraSteps }, removedNames);
+  const merged = "steps" in words ? { ...words, steps } : words;
   if (countDifferences(merged, own) === 0) return text;
   const mergedText = `${JSON.stringify({ ...omitMembers(JSON.parse(text), Object.keys(own)), ...merged })}\n`;
   const checkMerged = (): string => {
