@@ -27,6 +27,14 @@ test("an audit that cannot decrypt the stored files does not pass, and clears no
   const json = await runJson(audit, { home });
   assert.deepEqual([json.code, json.values[0].ok, json.values[0].gaps.length], [3, false, 1]);
   assert.ok(existsSync(join(data, "audit.failed")));
+
+  // An auditor's copy has the settings, but not the file that they name.
+  writeFileSync(join(data, "settings.yaml"), `passphraseFile: ${join(home, "absent")}\n`);
+  const copy = await run(audit, { home });
+  assert.equal(copy.code, 3, copy.stderr);
+  assert.match(copy.stdout, /^\? The audit is incomplete.*\n\? .*--passphrase-file FILE/);
+  assert.match(copy.stderr, /absent.*goes on without the passphrase/);
+  assert.equal((await run([...audit, "--passphrase-file", "absent"], { home })).code, 2, "a typed name must be right");
 });
 
 test("an audit that cannot decrypt the names in registers does not pass, wherever it runs", async (t) => {

@@ -52,7 +52,9 @@ export function configure(command: Command): void {
   });
   addExitCodesHelp(command, "0 no inconsistencies · 1 at least one · 3 some stored data could not be checked");
   addNotesHelp(command, notes);
-  setAction<Options>(command, audit);
+  setAction<Options>(command, (context, options) =>
+    audit(context, options, command.getOptionValueSource("passphraseFile") === "config"),
+  );
 }
 
 /** Each part, and what is counted in it. */
@@ -66,7 +68,24 @@ const partLabels = {
   registers: ["the registers", "records"],
 } as const;
 
-async function audit({ output }: CommandContext, options: Options): Promise<ExitCode> {
+/** A copy of the folder on another machine still names the server's passphrase file. An audit can go on without it. */
+async function readPassphrase(options: Options, isFromSettings: boolean, output: Output): Promise<string | undefined> {
+  try {
+    return await readFolderPassphrase(options);
+  } catch (error) {
+    const isUnreadable =
+      isAttestryError(error) && error.code === "USAGE_FILE" && error.data["path"] === options.passphraseFile;
+    if (!isFromSettings || !isUnreadable) throw error;
+    output.note(sanitize(`${error.message} The audit goes on without the passphrase.`));
+    return undefined;
+  }
+}
+
+async function audit(
+  { output }: CommandContext,
+  options: Options,
+  isPassphraseFromSettings: boolean,
+): Promise<ExitCode> {
   const data = dataFolder(options.data);
   // With the slash, a file of that name does not count.
   if (!existsSync(`${data}/`)) {
@@ -83,7 +102,7 @@ async function audit({ output }: CommandContext, options: Options): Promise<Exit
   const database = databaseUrl(options.database);
   const findings = auditData({
     data,
-    passphrase: await readFolderPassphrase(options),
+    passphrase: await readPassphrase(options, isPassphraseFromSettings, output),
     ...(database === undefined ? {} : { database }),
     witnessKeys: options.witness ?? (await readFolderWitnessKeys(data)),
     onProgress(entries, total) {
