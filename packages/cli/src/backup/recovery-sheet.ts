@@ -30,12 +30,13 @@ export function formatRecoverySheet(facts: SheetFacts, settings: SettingsFile | 
   const { data, address, origin, fingerprint, passphrase, needsNewLocation } = facts;
   const read = (name: string): string | undefined => settings?.readValue(name)?.toString();
   const [location, keysLocation] = needsNewLocation ? [] : [read("backupTo"), read("backupKeys")];
+  const advice = `set backupTo in the settings${read("backupEvery") === "off" ? ', and remove "backupEvery: off"' : ""}`;
   const rows = Object.entries({
     address,
     log: origin,
     fingerprint,
     "data folder": data,
-    backups: location ?? (needsNewLocation ? blank : "none: set backupTo in the settings"),
+    backups: location ?? (needsNewLocation ? blank : `none: ${advice}`),
     passphrase: passphrase ?? blank,
     "kept in": read("passphraseFile"),
   }).flatMap(([name, value]) => (value === undefined ? [] : `  ${name.padEnd(13)}${value}`));

@@ -165,6 +165,7 @@ async function runNotary(context: CommandContext, options: Options): Promise<Exi
     reload: async () => ({ anchoring: await readLedgers(), ...(await readWitnesses()) }),
     missingFiles: copies.missingFiles,
     backups: parseBackupPlan(options),
+    isBackupDeclined: options.backupEvery === "off",
     ...originOption,
     ...(await parseOfficeSettings(options)),
     ...databaseOption,

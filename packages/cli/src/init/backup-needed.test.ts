@@ -8,7 +8,9 @@ import { type Json, run, runJson, startNotary, temporaryHome } from "../../test-
 test("a server that was set up fails its checks once it has records and no backup, unless it declines one", async (t) => {
   const home = temporaryHome(t);
   const init = ["init", "--data", "notary", "--registers", "land", "--backup-to", "none", "--no-passphrase", "--yes"];
-  assert.equal((await run(init, { home })).code, 0);
+  const { code, stdout } = await run(init, { home });
+  assert.equal(code, 0);
+  assert.match(stdout, /backups +none: set backupTo in the settings, and remove "backupEvery: off"/);
   const settingsPath = join(home, "notary", "settings.yaml");
   const declining = readFileSync(settingsPath, "utf8");
   assert.match(declining, /^backupEvery: off$/m);
@@ -39,3 +41,21 @@ test("a server that was set up fails its checks once it has records and no backu
   assert.equal((await run(["backup", "--data", data, "--to", "backup"], { home })).code, 0);
   assert.equal((await run(["doctor", ...server], { home })).code, 0);
 });
+
+const resultsByOptions: readonly (readonly [options: readonly string[], result: string])[] = [
+  [["--backup-every", "off"], "warn"],
+  [["--backup-to", "backup", "--backup-every", "off"], "fail"],
+  [["--backup-to", "backup"], "warn"], // its first snapshot is pending
+];
+
+for (const [options, result] of resultsByOptions)
+  test(`with records and no snapshot, ${options.join(" ")} gives: ${result}`, async (t) => {
+    const home = temporaryHome(t);
+    const { url, data } = await startNotary(t, home, ["--no-ledger", ...options]);
+    if (!options.includes("--backup-to")) writeFileSync(join(data, "settings.yaml"), "port: 8080\n");
+    writeFileSync(join(home, "deed.txt"), "a deed");
+    assert.equal((await run(["notarize", "deed.txt", "--server", url, "--data", data], { home })).code, 0);
+
+    const { values } = await runJson(["doctor", "--server", url, "--data", data], { home });
+    assert.equal(values[0].checks.find(({ check }: Json) => check === "backup").result, result);
+  });

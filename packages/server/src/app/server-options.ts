@@ -33,6 +33,8 @@ export interface ServerOptions extends Omit<NotaryOptions, "agency" | "signPdf">
   readonly auditEvery?: number;
   /** Where and when the notary backs itself up. */
   readonly backups?: BackupPlan | undefined;
+  /** Without `backups`: other tools back the notary up, so the checks only warn of a missing backup. */
+  readonly isBackupDeclined?: boolean | undefined;
   /** How often it shows in its backup that it runs, and how long a restored copy listens. Default: 20 and 90 seconds. */
   readonly heartbeatTimes?: HeartbeatTimes | undefined;
   /** How long notices are bundled, and how soon they are sent again. */

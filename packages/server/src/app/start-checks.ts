@@ -5,6 +5,7 @@ import { checkDraftIsWhole, findLastPublication, readTrustDraft } from "@attestr
 import { describeStatus } from "@attestry/notary/internal/routes";
 import type { SecurityLog } from "@attestry/platform/internal/http";
 import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
+import { isInProduction } from "./checks/backup-checks.ts";
 import { type CheckItem, runChecks } from "./checks/finding.ts";
 import { folderChecks } from "./checks/folder-checks.ts";
 import { hasRecords } from "./checks/has-records.ts";
@@ -49,6 +50,7 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
   );
   let costly: { readonly time: number; readonly items: readonly CheckItem[] } | undefined;
   let mailTriedAt = 0;
+  const startedAt = deps.now();
 
   const findWitnessProblem = (url: string): string | undefined =>
     notary.status.witnesses.find((witness) => witness.url === url)?.problem;
@@ -73,6 +75,9 @@ export function startChecks(options: ServerOptions, deps: CheckDeps): CheckWatch
       incrementState: backups.incrementState(),
       deliveryRecord: notices.getDeliveryRecord(),
       backupPlan: options.backups,
+      startedAt,
+      isInProduction: isInProduction(options),
+      isBackupDeclined: options.isBackupDeclined,
       auditIntervalSeconds: options.auditEvery,
     };
     // An extension's checks read its current state, which another server may have changed. So they precede its alarm.

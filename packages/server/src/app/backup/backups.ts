@@ -314,7 +314,7 @@ export function createBackups({
       if (!isSetUp())
         throw new AttestryError(
           "CONFLICT_EXISTS",
-          'No place for backups is set. Set "backupTo" in settings.yaml, and restart.',
+          'No place for backups is set. Set "backupTo" in settings.yaml, remove any "backupEvery: off", and restart.',
         );
       for (const neededJob of readLastBackupTime(data) === undefined ? (["backup", job] as const) : [job]) {
         queuedJobs.add(neededJob);

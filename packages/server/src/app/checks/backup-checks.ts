@@ -9,11 +9,12 @@ import {
 } from "@attestry/platform/internal/folder";
 import { isRehearsalFolder } from "@attestry/platform/internal/own-notary";
 import { loadSettings } from "@attestry/platform/internal/settings-file";
-import { toIsoTime } from "@attestry/platform/internal/system";
-import type { BackupPlan } from "../backup/backups.ts";
+import { isLoopback, toIsoTime } from "@attestry/platform/internal/system";
+import type { BackupPlan, BackupsState } from "../backup/backups.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
 import { isNewLocation, readLocationHealth } from "../backup/known-snapshots.ts";
 import { readOmissions } from "../backup/omissions.ts";
+import type { ServerOptions } from "../server-options.ts";
 import { findLockWarning } from "./codes/backup-lock-codes.ts";
 import { daySeconds, secondsOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
@@ -28,13 +29,21 @@ export interface BackupSubject {
    * be saved to a full disk.
    */
   readonly running?: {
-    readonly backupState: BackupState;
+    readonly backupState: BackupState & Pick<BackupsState, "next">;
+    /** Seconds of Unix time. */
+    readonly startedAt?: number | undefined;
+    /** Whether its options show that it is no trial, even without a settings file. */
+    readonly isInProduction?: boolean | undefined;
+    readonly isBackupDeclined?: boolean | undefined;
     readonly backupPlan: Pick<BackupPlan, "location" | "intervalSeconds"> | undefined;
     /** As `readChangeTimes`, if another notary's folder is the one that is backed up. */
     readonly changeTimes?: Readonly<Record<string, number>> | undefined;
     readonly incrementState?: IncrementState | undefined;
   };
 }
+
+/** How long after a start the first snapshot may take before its absence is a failure. */
+const firstSnapshotSeconds = 600;
 
 export const backupChecks: Checks<BackupSubject> = {
   async backup(subject) {
@@ -91,12 +100,17 @@ export const backupChecks: Checks<BackupSubject> = {
 
 /** Why the backup does not work, or undefined if it does. It works if it is recent, and is not stuck on an error. */
 function findLapse(subject: BackupSubject, snapshotTime: number | undefined): Omit<CheckResult, "code"> | undefined {
-  if (snapshotTime === undefined) return {};
+  if (snapshotTime === undefined) return isFirstSnapshotPending(subject) ? undefined : {};
 
   const { lagSeconds = Number.POSITIVE_INFINITY, problem } = subject.running?.incrementState ?? {};
   const time = toIsoTime(snapshotTime);
   if (problem !== undefined && lagSeconds > maxLagSeconds) return { time, problem };
   return isOld(subject, snapshotTime) ? { time } : undefined;
+}
+
+function isFirstSnapshotPending({ now, running }: BackupSubject): boolean {
+  if (running?.backupState.next === undefined || running.startedAt === undefined) return false;
+  return Math.abs(now - running.startedAt) < firstSnapshotSeconds; // the clock may have been set back
 }
 
 function isOld({ folder: { folder }, now, running }: BackupSubject, snapshotTime: number): boolean {
@@ -105,17 +119,28 @@ function isOld({ folder: { folder }, now, running }: BackupSubject, snapshotTime
   return now - snapshotTime > Math.max(daySeconds, intervalSeconds) + 7200;
 }
 
+/** A trial has no backup location, and no HTTPS address that other machines use. */
+export function isInProduction({
+  backups,
+  publicUrl = "",
+  isDemo,
+}: Pick<ServerOptions, "backups" | "publicUrl" | "isDemo">): boolean {
+  const url = URL.parse(publicUrl);
+  const isPublic = url?.protocol === "https:" && !isLoopback(url.hostname.replace(/[[\]]/g, ""));
+  return !isDemo && (backups !== undefined || isPublic);
+}
+
 /**
- * A server needs a backup from its first record on, unless its settings decline one. A trial needs none: it is a
- * rehearsal, or it lacks the settings file that `attestry init` writes.
+ * A server needs a backup from its first record on, unless it declines one. A trial needs none: it is a rehearsal, or
+ * it has neither the settings file that `attestry init` writes nor the options of a server in production.
  */
 async function needsBackup({ folder: { folder }, running, hasRecords }: BackupSubject): Promise<boolean> {
   const settings = loadSettings(folder);
-  if (settings === undefined || isRehearsalFolder(folder)) return false;
+  if ((settings === undefined && !running?.isInProduction) || isRehearsalFolder(folder)) return false;
 
-  const location = running?.backupPlan?.location ?? settings.readValue("backupTo");
-  const isDeclined = location === undefined && settings.readValue("backupEvery") === "off";
-  return !isDeclined && (await hasRecords());
+  const location = running?.backupPlan?.location ?? settings?.readValue("backupTo");
+  const isOff = running?.isBackupDeclined || settings?.readValue("backupEvery") === "off";
+  return (location !== undefined || !isOff) && (await hasRecords());
 }
 
 /**
