@@ -44,7 +44,7 @@ export type {
   RegistrationResult as Registered,
   WitnessOption,
 } from "@attestry/notary/internal/notary";
-export type { RunningWitness, WitnessServerOptions } from "@attestry/notary/internal/start";
+export { type RunningWitness, startWitness, type WitnessServerOptions } from "@attestry/notary/internal/start";
 export { readVerifierKeys } from "@attestry/notary/internal/witness";
 export { createDataFolder, type DataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
 export type { RateLimit } from "@attestry/platform/internal/http";
@@ -71,4 +71,3 @@ export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app
 export { parseRegisters, parseTimeZone } from "./app/office.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
 export { openNotary as createNotary } from "./app/upgrade/open-notary.ts";
-export { startWitness } from "./app/upgrade/start-witness.ts";

@@ -6,7 +6,7 @@ import type { TestContext } from "node:test";
 import { createAccessClient, createNotaryClient } from "@attestry/core/client";
 import { waitFor } from "@attestry/core/internal/every";
 import { findPort } from "../../../network/src/free-ports.ts";
-import { startWitness } from "../../../server/src/app/upgrade/start-witness.ts";
+import { startWitness } from "../../../notary/src/notary/witness/start-witness.ts";
 import { type RunningNotary, run, startNotary, temporaryHome } from "../program.ts";
 
 export interface DrillOffice {

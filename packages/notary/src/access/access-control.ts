@@ -6,7 +6,7 @@
 import { isAttestryError } from "@attestry/core";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import type { Tables } from "@attestry/platform/internal/db";
-import { createSealCheck, type LegacyMarkerReader, readNotaryKeys } from "@attestry/platform/internal/keys";
+import { createSealCheck, readNotaryKeys } from "@attestry/platform/internal/keys";
 import type { Logger } from "pino";
 import type { Collection, NotaryEvent } from "../log/state/collection.ts";
 import { applyEvent, checkEventFits } from "../log/state/collection-store.ts";
@@ -91,7 +91,6 @@ export interface AccessControlDeps extends PublicAddress {
   /** Every collection whose rows an administrative action may change. */
   readonly collections: readonly Collection<object, AccessSources>[];
   readonly adminToken: string;
-  readonly readLegacyMarker?: LegacyMarkerReader;
   readonly passphrase?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly now: () => number;
@@ -117,8 +116,7 @@ export async function loadAccessControl(deps: AccessControlDeps): Promise<Access
   await using cleanup = new AsyncDisposableStack();
   const tablesOf = createTablesOpener(cleanup.use(new AsyncDisposableStack()), () => storage, { readOnly: false });
   const store = createAccessStore((await tablesOf(accessSchema)) as Tables<AccessTables>);
-  const markerFile = { path: folder.mark, keys, readLegacy: deps.readLegacyMarker };
-  const markerWriter = await startMarkerWriter({ ...markerFile, issuer: notaryIssuer, notary, logger });
+  const markerWriter = await startMarkerWriter({ path: folder.mark, keys, issuer: notaryIssuer, notary, logger });
   cleanup.defer(markerWriter.close);
   const readLatestHistory = isShared
     ? createHistoryReader(store, notaryIssuer, notary, markerWriter.marker.heads)

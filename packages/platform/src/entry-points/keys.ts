@@ -30,7 +30,7 @@ export {
   type PassphraseOrigin,
   pbkdf2Iterations,
 } from "../keys/key-derivation.ts";
-export { createMarkerWriter, type LegacyMarkerReader, type MarkerLocation, readMarker } from "../keys/marker-file.ts";
+export { createMarkerWriter, type MarkerLocation, readMarker } from "../keys/marker-file.ts";
 export {
   hasStoredKeys,
   readNotaryKeys,

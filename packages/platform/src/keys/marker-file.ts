@@ -6,23 +6,16 @@
 import { readFile } from "node:fs/promises";
 import { basename } from "node:path";
 import { AttestryError, type PublicKey } from "@attestry/core";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { writeAtomically } from "@attestry/files";
+import { readLegacyMarker } from "./legacy-marker-files.ts";
 import { createSealCheck, type SealedContent } from "./row-seal.ts";
-
-/**
- * The text of a marker file in a released version's form (`app/upgrade/legacy-marker-files.ts`); undefined if none of
- * the keys signed it.
- */
-export type LegacyMarkerReader = (file: Buffer, keys: readonly PublicKey[]) => Promise<string | undefined>;
 
 export interface MarkerLocation {
   readonly path: string;
   /** The keys whose seals count. */
   readonly keys: readonly PublicKey[];
-  /** Needed unless this version wrote the marker file. */
-  readonly readLegacy?: LegacyMarkerReader | undefined;
 }
 
 const sealedContentOf = (path: string, text: string): SealedContent => ["mark", basename(path), text];
@@ -31,18 +24,28 @@ const sealedContentOf = (path: string, text: string): SealedContent => ["mark", 
  * The marker file's text; undefined if there is no file.
  * @throws VERIFY_SIGNATURE if it is damaged or none of the keys sealed it; UNAVAILABLE_STORAGE
  */
-export async function readMarker({ path, keys, readLegacy }: MarkerLocation): Promise<string | undefined> {
-  const file = await readFile(path).catch((cause: unknown) => {
-    if (!hasCode("ENOENT")(cause)) throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be read.`, { cause });
-  });
+export async function readMarker({ path, keys }: MarkerLocation): Promise<string | undefined> {
+  const file = await readIfExists(path);
   if (file === undefined) return undefined;
-  const [, text = "", seal] = /^([^\n]*)\n([\w-]+)\n$/.exec(file.toString()) ?? [];
-  const verifiedText = (await createSealCheck(keys)(sealedContentOf(path, text), seal))
-    ? text
-    : await readLegacy?.(file, keys);
-  if (verifiedText === undefined)
-    throw new AttestryError("VERIFY_SIGNATURE", `${path} is damaged, or has no valid seal.`);
-  return verifiedText;
+
+  const text = (await readSealedText({ path, keys }, file)) ?? (await readLegacyMarker(path, file, keys));
+  if (text === undefined) throw new AttestryError("VERIFY_SIGNATURE", `${path} is damaged, or has no valid seal.`);
+  return text;
+}
+
+async function readIfExists(path: string): Promise<Buffer | undefined> {
+  try {
+    return await readFile(path);
+  } catch (cause) {
+    if (hasCode("ENOENT")(cause)) return undefined;
+    throw new AttestryError("UNAVAILABLE_STORAGE", `${path} cannot be read.`, { cause });
+  }
+}
+
+/** Undefined unless the file has a valid seal. */
+async function readSealedText({ path, keys }: MarkerLocation, file: Buffer | undefined): Promise<string | undefined> {
+  const [, text = "", seal] = /^([^\n]*)\n([\w-]+)\n$/.exec(file?.toString() ?? "") ?? [];
+  return (await createSealCheck(keys)(sealedContentOf(path, text), seal)) ? text : undefined;
 }
 
 /** Replaces the marker file durably, unless it has that text. Calls run one at a time. @throws UNAVAILABLE_STORAGE */
@@ -57,7 +60,7 @@ export function createMarkerWriter(
   let lastText: string | undefined;
   return (text) =>
     lock.run(async () => {
-      lastText ??= await readMarker({ path, keys }).catch(fallbackIf(hasCode("VERIFY_SIGNATURE"), undefined));
+      lastText ??= await readSealedText({ path, keys }, await readIfExists(path));
       if (text === lastText) return;
       lastText = undefined; // a write that fails may have replaced the file
       const file = `${text}\n${await seal(sealedContentOf(path, text))}\n`;

@@ -25,7 +25,6 @@ import type { BaseServices } from "./start-base-services.ts";
 import type { StartupProgress } from "./startup-progress.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access-upgrade.ts";
 import { vaultUpgrade } from "./upgrade/case-labels.ts";
-import { readLegacyNotaryMarker } from "./upgrade/legacy-marker-files.ts";
 import { findOwnersUpgrade, type OwnersUpgrade } from "./upgrade/owners/owners-upgrade.ts";
 import { recoverFirstSignerKey } from "./upgrade/recover-first-signer-key.ts";
 import { registersUpgrade } from "./upgrade/registers/index.ts";
@@ -62,7 +61,6 @@ export async function startFeatures(
     notary,
     collections: auditedCollections,
     adminToken,
-    readLegacyMarker: readLegacyNotaryMarker,
     passphrase,
     now,
     publicUrl,

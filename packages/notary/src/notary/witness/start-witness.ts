@@ -10,7 +10,7 @@ import {
 } from "@attestry/platform/internal/data-folder";
 import { warnOfNetworkShare } from "@attestry/platform/internal/folder";
 import { type HttpOptions, listen, stopServer } from "@attestry/platform/internal/http-server";
-import { checkFipsProvider, type LegacyMarkerReader, openOrCreateSigner } from "@attestry/platform/internal/keys";
+import { checkFipsProvider, openOrCreateSigner } from "@attestry/platform/internal/keys";
 import { isLoopback } from "@attestry/platform/internal/system";
 import { replaceTls, type Tls } from "@attestry/platform/internal/tls";
 import { pino } from "pino";
@@ -44,10 +44,7 @@ export interface RunningWitness {
 }
 
 /** @throws CONFLICT_LOCKED, MALFORMED_KEY, USAGE, USAGE_FILE, USAGE_PASSPHRASE, FATAL_CORRUPT, UNAVAILABLE_STORAGE */
-export async function startWitness(
-  options: WitnessServerOptions,
-  legacyFormat?: LegacyMarkerReader,
-): Promise<RunningWitness> {
+export async function startWitness(options: WitnessServerOptions): Promise<RunningWitness> {
   checkFipsProvider();
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
@@ -55,7 +52,7 @@ export async function startWitness(
   checkStateExists(folder);
   const state = await openWitnessState(folder.witness);
   try {
-    return await startWithState(state, options, folder, legacyFormat);
+    return await startWithState(state, options, folder);
   } catch (error) {
     await state.close();
     throw error;
@@ -77,7 +74,6 @@ async function startWithState(
   state: WitnessState,
   options: WitnessServerOptions,
   folder: DataFolder,
-  legacyFormat: LegacyMarkerReader | undefined,
 ): Promise<RunningWitness> {
   const { host = "127.0.0.1", port = 8081, passphrase, logger = pino({ level: "silent" }) } = options;
   const loadSigner = (file: string, algorithm: "EdDSA" | "ML-DSA-44"): Promise<Signer> =>
@@ -92,7 +88,7 @@ async function startWithState(
     state,
     logger,
   });
-  const watermark = await openWitnessWatermark(folder.folder, keys.ed25519, state, logger, legacyFormat);
+  const watermark = await openWitnessWatermark(folder.folder, keys.ed25519, state, logger);
   const witness = createWitness({ name, keys, logs: options.logs, listed: options.listed, state, watermark });
   const rateLimit = isLoopback(host) ? undefined : witnessLimits.requestRate;
   const app = await createWitnessApp({ ...options, witness, logger, ...(rateLimit && { rateLimit }) });

@@ -9,7 +9,7 @@ import { AttestryError, type KeyHistory, keysFingerprint, type PublicKey, type S
 import { runEvery } from "@attestry/core/internal/every";
 import { v } from "@attestry/core/internal/schema";
 import { createLock } from "@attestry/core/lock";
-import { createMarkerWriter, createSeal, type LegacyMarkerReader, readMarker } from "@attestry/platform/internal/keys";
+import { createMarkerWriter, createSeal, readMarker } from "@attestry/platform/internal/keys";
 import { parseStoredJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { WitnessState } from "./witness-state.ts";
@@ -48,11 +48,10 @@ const watermarksSchema = v.array(v.tuple([v.string(), v.object({ size: v.number(
 export async function readWitnessWatermark(
   folder: string,
   key: PublicKey,
-  legacyFormat?: LegacyMarkerReader,
 ): Promise<Map<string, LogWatermark> | undefined> {
   const path = join(folder, watermarkFileName);
   try {
-    const text = await readMarker({ path, keys: [key], readLegacy: legacyFormat });
+    const text = await readMarker({ path, keys: [key] });
     return text === undefined ? undefined : new Map(parseStoredJson(text, watermarksSchema, path));
   } catch (cause) {
     const message = `${path} cannot be read, or is not signed by the witness. Delete it if witness.db is the newest.`;
@@ -70,15 +69,13 @@ export async function openWitnessWatermark(
   signer: Signer,
   state: WitnessState,
   logger: Pick<Logger, "warn">,
-  legacyFormat?: LegacyMarkerReader,
 ): Promise<WitnessWatermark> {
   const watermarkOf = (origin: string): [string, LogWatermark] => [
     origin,
     { size: state.getHead(origin)?.size ?? 0, keys: [fingerprintOf(state.readKeys(origin))] },
   ];
   const watermarks =
-    (await readWitnessWatermark(folder, signer.publicKey, legacyFormat)) ??
-    new Map(state.listOrigins().map(watermarkOf));
+    (await readWitnessWatermark(folder, signer.publicKey)) ?? new Map(state.listOrigins().map(watermarkOf));
   for (const [origin, { size }] of watermarks) {
     const storedSize = state.getHead(origin)?.size ?? 0;
     if (storedSize < size) throw new AttestryError("FATAL_CORRUPT", describeRollback(origin, size, storedSize));

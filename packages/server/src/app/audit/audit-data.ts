@@ -43,7 +43,6 @@ import type { RegistersAuditSummary } from "@attestry/registers/internal/audit";
 import { caseEventKind, type VaultAuditSummary } from "@attestry/vault/internal/vault";
 import { allSchemas } from "../all-schemas.ts";
 import { formerTriggers } from "../upgrade/former-triggers.ts";
-import { readLegacyWitnessMarker } from "../upgrade/legacy-marker-files.ts";
 import { type AnchorCounts, auditAnchors } from "./audit-anchors.ts";
 import { isGap } from "./audit-gaps.ts";
 import { auditPart } from "./audit-part.ts";
@@ -108,7 +107,7 @@ export async function* auditData(options: AuditDataOptions): AsyncGenerator<Audi
   const folder = dataFolder(options.data);
   if (isWitnessFolder(folder)) {
     const { auditWitness } = await import("@attestry/notary/internal/witness-audit");
-    const { findings, logs, ...summary } = await auditWitness(folder, readLegacyWitnessMarker);
+    const { findings, logs, ...summary } = await auditWitness(folder);
     yield* findings.map(boundFinding);
     const emptySummary = { notChecked: [], head: undefined, unentitled: [], vault: undefined, registers: undefined };
     return { ...emptySummary, ...summary, gaps: [], findings: findings.length, witness: { logs } };

@@ -17,7 +17,6 @@ import {
 import { type AuditFinding, reasonOf } from "@attestry/notary/internal/audit";
 import { checkHeadRanges, highWaterPath, type LogStore } from "@attestry/notary/internal/log";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
-import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
 import type { AnchorCounts } from "./audit-anchors.ts";
 
 /** Reads the mark file. An invalid mark is added to the findings, and treated as missing. */
@@ -27,7 +26,7 @@ export async function readMarkerFile(
   findings: AuditFinding[],
 ): Promise<NotaryMarker | undefined> {
   try {
-    return await readNotaryMarker({ path: mark, keys, readLegacy: readLegacyNotaryMarker });
+    return await readNotaryMarker({ path: mark, keys });
   } catch (error) {
     const message = `notary.mark is not valid: ${reasonOf(error)} Restore it from a backup.`;
     findings.push({

@@ -39,7 +39,6 @@ import {
 } from "@attestry/platform/internal/folder";
 import { createMarkerWriter, readNotaryKeys } from "@attestry/platform/internal/keys";
 import { parseStoredJson, replacePrivateFile } from "@attestry/platform/internal/system";
-import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
 import type { CopyLocation } from "./require-confirmation.ts";
 import { archiveHeads, beginLogTransaction, resignHeads } from "./resign-heads.ts";
 import { entriesMatchRoot, type ObservedHead, openStoredLog, type StoredLog } from "./stored-log.ts";
@@ -197,7 +196,7 @@ function encodeAnnouncement(
 
 /** Resets the counts in `notary.mark`, since the successor has no anchors and no cosignatures yet. */
 async function resetMarkerCounts(folder: DataFolder, issuer: NotaryIssuer): Promise<void> {
-  const location = { path: folder.mark, keys: await readNotaryKeys(folder), readLegacy: readLegacyNotaryMarker };
+  const location = { path: folder.mark, keys: await readNotaryKeys(folder) };
   const marker = await readNotaryMarker(location);
   if (marker === undefined) return;
   const issuers = new Map(marker.issuers).set(encodeBase64Url(keyThumbprint(issuer.publicKey)), {

@@ -7,7 +7,6 @@ import { openRepairTables, type RepairDeps, repairCollections } from "@attestry/
 import type { RepairOutcome } from "@attestry/platform/internal/db";
 import { auditedCollections } from "../audited-collections.ts";
 import { copyAccess } from "../upgrade/access-upgrade.ts";
-import { readLegacyNotaryMarker } from "../upgrade/legacy-marker-files.ts";
 
 export interface SettingsRepairDeps extends RepairDeps {
   readonly issuer: NotaryIssuer;
@@ -21,7 +20,7 @@ export async function repairSettings(deps: SettingsRepairDeps): Promise<RepairOu
   const { notaryState, isSealed: hasValidSeal, seal } = issuer;
   await using resources = new AsyncDisposableStack();
   await copyAccess(storage, notaryState);
-  const location = { path: storage.folder.mark, keys: notaryState.keys, readLegacy: readLegacyNotaryMarker };
+  const location = { path: storage.folder.mark, keys: notaryState.keys };
   // A mark that is not valid proves nothing, and the audit after the repair names it.
   const marker = await readNotaryMarker(location).catch(fallbackIf(isRefusal, undefined));
   const sources = withHistory({

@@ -1,32 +1,40 @@
 // The marks of released versions count until the first start, which writes them in today's form.
 import assert from "node:assert/strict";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { encodeBase64, encodeUtf8 } from "@attestry/core";
 import { unpackReleased } from "../../../../files/test-kit/released.ts";
 import { readNotaryMarker } from "../../../../notary/src/access/notary-marker.ts";
+import { startWitness } from "../../../../notary/src/notary/witness/start-witness.ts";
 import { readWitnessWatermark } from "../../../../notary/src/notary/witness/witness-watermark.ts";
 import { dataFolder, witnessKeyFiles } from "../../../../platform/src/folder/data-folder.ts";
 import { openOrCreateSigner } from "../../../../platform/src/keys/file-signer.ts";
 import { readNotaryKeys } from "../../../../platform/src/keys/own-keys.ts";
 import { findingsOf } from "../../../test-kit/backup.ts";
 import { startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { readLegacyNotaryMarker } from "./legacy-marker-files.ts";
-import { startWitness } from "./start-witness.ts";
+
+/** A line of text, and a seal in base64url. */
+const sealedForm = /^.+\n[\w-]+\n$/;
 
 test("a released notary.mark keeps its content, and no edit of it passes", async (t) => {
   const data = unpackReleased(3, temporaryFolder(t));
   const folder = dataFolder(data);
   const location = { path: folder.mark, keys: await readNotaryKeys(folder) };
-  const before = (await readNotaryMarker({ ...location, readLegacy: readLegacyNotaryMarker })) ?? assert.fail();
+  const before = (await readNotaryMarker(location)) ?? assert.fail();
   assert.ok(before.hasAllIssuers && before.issuers.size > 0);
   const file = readFileSync(folder.mark);
   for (const at of [0, 20, file.length - 1]) {
-    const edited = Buffer.from(file.with(at, (file[at] ?? 0) ^ 1));
-    assert.equal(await readLegacyNotaryMarker(edited, location.keys), undefined);
+    writeFileSync(folder.mark, file.with(at, (file[at] ?? 0) ^ 1));
+    await assert.rejects(readNotaryMarker(location), { code: "VERIFY_SIGNATURE" });
   }
+  const otherPath = join(data, "witness.mark");
+  writeFileSync(otherPath, file);
+  await assert.rejects(readNotaryMarker({ ...location, path: otherPath }), { code: "VERIFY_SIGNATURE" });
+  rmSync(otherPath);
+  writeFileSync(folder.mark, file);
   await (await startTestServer(t, { data, publicUrl: "http://localhost:18738" })).close();
+  assert.match(readFileSync(folder.mark, "utf8"), sealedForm);
   const after = (await readNotaryMarker(location)) ?? assert.fail();
   assert.ok(after.hasAllIssuers && [...before.issuers.keys()].every((id) => after.issuers.has(id)));
 });
@@ -48,5 +56,6 @@ test("a released witness.mark still reveals an older database", async (t) => {
   await mark(0);
   assert.deepEqual(await findingsOf({ data }), []);
   await (await startWitness(options)).close();
+  assert.match(readFileSync(join(data, "witness.mark"), "utf8"), sealedForm);
   assert.equal((await readWitnessWatermark(data, signer.publicKey))?.size, 1);
 });

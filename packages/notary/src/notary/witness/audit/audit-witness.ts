@@ -16,7 +16,7 @@ import {
   signatureType,
 } from "@attestry/core";
 import { type DataFolder, witnessKeyFiles } from "@attestry/platform/internal/data-folder";
-import { type LegacyMarkerReader, readPublicKey } from "@attestry/platform/internal/keys";
+import { readPublicKey } from "@attestry/platform/internal/keys";
 import { checkDatabaseFile } from "../../../log/audit/check-database-files.ts";
 import type { AuditFinding } from "../../../log/audit/finding.ts";
 import { reasonOf } from "../../../log/audit/scan-store.ts";
@@ -51,15 +51,12 @@ type Watermarks = ReadonlyMap<string, LogWatermark> | undefined;
 type WitnessPublicKeys = readonly [ed25519: PublicKey, mlDsa44: PublicKey];
 
 /** Needs no passphrase; the witness may be running. @throws NOT_FOUND for a missing key, UNAVAILABLE_STORAGE */
-export async function auditWitness(
-  { folder, keys, witness }: DataFolder,
-  legacyFormat?: LegacyMarkerReader,
-): Promise<WitnessAudit> {
+export async function auditWitness({ folder, keys, witness }: DataFolder): Promise<WitnessAudit> {
   const readKey = (name: string): Promise<PublicKey> => readPublicKey(join(keys, name));
   const ownKeys: WitnessPublicKeys = [await readKey(witnessKeyFiles.ed25519), await readKey(witnessKeyFiles.mlDsa44)];
   const findings: AuditFinding[] = [];
   // The watermark is read before the database, which is never behind it.
-  const watermarks = await readWitnessWatermark(folder, ownKeys[0], legacyFormat).catch((error: unknown) => {
+  const watermarks = await readWitnessWatermark(folder, ownKeys[0]).catch((error: unknown) => {
     findings.push({
       code: "file-changed",
       params: { file: watermarkFileName },
@@ -88,7 +85,7 @@ export async function auditWitness(
     rmSync(path, { recursive: true }),
   );
   copyDatabase(witness, join(copyFolder, databaseFileName));
-  const watermarksAfterCopy = watermarks && (await readWitnessWatermark(folder, ownKeys[0], legacyFormat));
+  const watermarksAfterCopy = watermarks && (await readWitnessWatermark(folder, ownKeys[0]));
   const fileFindings = await checkDatabaseFile(copyFolder, { file: databaseFileName, tables: ["heads"] });
   findings.push(...fileFindings);
   if (fileFindings.some(({ problem }) => problem !== "extra")) return result;
