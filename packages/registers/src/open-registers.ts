@@ -47,9 +47,10 @@ import { createPendingIndex } from "./store/state/pending-index.ts";
 import { createProfileStore } from "./store/state/profile-store.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "./store/state/register-context.ts";
 import { loadRegisterState, type StateAccess } from "./store/state/register-state.ts";
-import { checkNewestApplications, type RegistersUpgrade, startRegisters } from "./store/state/start-registers.ts";
+import { checkNewestApplications, startRegisters } from "./store/state/start-registers.ts";
 import { createStrangerQuota, type StrangerLimits } from "./store/state/stranger-quota.ts";
 import { readWrappedKey } from "./store/tables/secret-queries.ts";
+import { upgradeRegisters } from "./upgrade/upgrade-registers.ts";
 
 export interface OpenRegistersOptions extends RegistersLocation {
   /** Address of a database for the registers; default: the data folder. */
@@ -76,8 +77,8 @@ export interface OpenRegistersOptions extends RegistersLocation {
   /** Whole seconds of Unix time. */
   readonly now: () => number;
   readonly logger: Logger;
-  /** Needed unless this version made the registers. */
-  readonly upgrade?: RegistersUpgrade | undefined;
+  /** Called with the entry that an upgrade has reached, if the upgrade must work through the log. */
+  readonly onUpgradeProgress?: ((entry: number) => void) | undefined;
   /** @param deriveSecret gives a secret of the registers for a purpose */
   readonly createFeedFacts?: (deriveSecret: (purpose: string) => Promise<string>) => ReadContext["feedFacts"];
   /** Limits that replace the default ones. */
@@ -119,7 +120,7 @@ export async function openRegisters({
   now,
   logger,
   strangerLimits,
-  upgrade,
+  onUpgradeProgress,
   ...location
 }: OpenRegistersOptions): Promise<Registers> {
   const storage = await openStorage(location.folder, database, { versionWatch: notary.storage.database?.versionWatch });
@@ -147,7 +148,10 @@ export async function openRegisters({
     now,
   });
   resources.defer(state.waitUntilIdle);
-  await startRegisters(state, { store, issuer, logger }, upgrade);
+  await startRegisters(state, { store, issuer, logger });
+  await notary.pause.suspendDuring(() =>
+    upgradeRegisters(state, { store, issuer, logger, onProgress: onUpgradeProgress }),
+  );
   await checkNewestApplications(state);
   const { reader, ruleBook, loadSecrets } = state;
   const ledgers = createRegisterLedgers({
@@ -204,7 +208,6 @@ export async function openRegisters({
     entryFinder: notary,
     readBlindingSecret: state.blinding.readSecret,
     earlierIssuers,
-    otherSearchKeys: upgrade?.legacySearchKeys,
     notaryParty,
     now,
     timeZone: notary.timeZone,

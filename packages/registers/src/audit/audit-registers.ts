@@ -19,9 +19,9 @@ import { createBlinding } from "../store/state/blinding.ts";
 import { emptyIfThrows } from "../store/state/index-updater.ts";
 import { describeItem } from "../store/state/register-facts.ts";
 import { createRuleFileReader } from "../store/state/rule-files.ts";
-import type { RegistersUpgrade } from "../store/state/start-registers.ts";
 import { readWrappedKey } from "../store/tables/secret-queries.ts";
 import { listRules } from "../store/tables/step-queries.ts";
+import { needsBackfill } from "../upgrade/backfill-registers.ts";
 import { auditAmendments } from "./audit-amendments.ts";
 import { findMissingRecords, repairHint } from "./check-record-range.ts";
 import { type CheckRecordsOptions, checkRecords } from "./check-records.ts";
@@ -48,7 +48,6 @@ export interface RegistersAuditOptions extends Omit<CheckRecordsOptions, "store"
   readonly notaryState: NotaryState;
   /** Whether the log has passed its audit. If not, its facts may be incomplete. */
   readonly isLogIntact: boolean;
-  readonly upgrade: RegistersUpgrade;
   readonly passphrase?: string | undefined;
 }
 
@@ -140,8 +139,7 @@ async function* auditStore(
   });
   if (!options.isLogIntact) return createSummary(createAuditLimit("registers-damaged-log"));
   const rules = await createRuleFileReader(notaryState, store)([...storedRegisters]);
-  const legacyFormats = await options.upgrade.inspect(store, notaryState, rules);
-  if (legacyFormats.lacksFacts) return createSummary(createAuditLimit("registers-not-upgraded"));
+  if (await needsBackfill(notaryState, rules)) return createSummary(createAuditLimit("registers-not-upgraded"));
 
   const secretsOrError = await loadExistingSecrets({ folder, passphrase: options.passphrase }, store).catch(
     (error: unknown) => {
@@ -155,7 +153,6 @@ async function* auditStore(
   const inspector = createInspector({
     ...deps,
     registers: [...rules.keys()],
-    legacyFormats,
     secrets,
     canUnwrapKey: async () => !isDamaged,
   });

@@ -2,8 +2,6 @@
 
 export { listMoves } from "../corrections/record-difference.ts";
 export { isRespelling } from "../fields/names/respelling.ts";
-export { normalizeName } from "../fields/normalize-name.ts";
-export { isOutlineField } from "../fields/place-fields.ts";
 export { parseProtectedNames, toProtectedName } from "../fields/protected-field.ts";
 export type { Viewer } from "../model/viewer.ts";
 export { findHiddenValues } from "../records/audience/former-values.ts";

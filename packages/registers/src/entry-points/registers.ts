@@ -1,8 +1,6 @@
 /** The open registers, and their audit and repair. */
 
 export { findFollowedNameTargets } from "../alerts/name-alerts.ts";
-export { type DerivedRegisters, deriveRegisters } from "../audit/derive/derive-registers.ts";
-export type { DerivedRecord, ReplayStore } from "../audit/derive/replay-store.ts";
 export { type RegistersRepair, repairRegisters } from "../audit/repair/repair-registers.ts";
 export type { ErasureFailure } from "../kinds/court/expunge.ts";
 export type { LedgerCondition } from "../ledger/ledger-health.ts";

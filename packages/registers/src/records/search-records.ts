@@ -76,7 +76,7 @@ async function findByValue(
   { limit, maxValues, withHolders = false }: ValueSearchOptions,
 ): Promise<RecordState[]> {
   const secrets = await context.loadSecrets();
-  const keysOf = (text: string) => [secrets.nameSearchKeyOf(text), ...(context.otherSearchKeys?.(text, secrets) ?? [])];
+  const keysOf = (text: string) => [secrets.nameSearchKeyOf(text), secrets.spacedSearchKeyOf(text)];
   const searchKeys = texts.flatMap(keysOf);
   const suggestion = await context.reader.findCandidates(register, searchKeys, maxValues, withHolders ? limit : 0);
   const { hashes } = suggestion;

@@ -27,7 +27,6 @@ import { copyAccess, findAccessUpgrade } from "./upgrade/access-upgrade.ts";
 import { vaultUpgrade } from "./upgrade/case-labels.ts";
 import { findOwnersUpgrade, type OwnersUpgrade } from "./upgrade/owners/owners-upgrade.ts";
 import { recoverFirstSignerKey } from "./upgrade/recover-first-signer-key.ts";
-import { registersUpgrade } from "./upgrade/registers/index.ts";
 
 /** What the routes get of each feature. */
 export interface Features
@@ -144,16 +143,7 @@ export async function startFeatures(
       extensions.find(({ createFeedFacts }) => createFeedFacts)?.createFeedFacts?.({ notary, access }, deriveSecret),
     mail: notices.publicMail,
     strangerLimits: options.strangerLimits,
-    upgrade: {
-      ...registersUpgrade,
-      run: (state, deps) =>
-        notary.pause.suspendDuring(() =>
-          registersUpgrade.run(state, {
-            ...deps,
-            onProgress: (entryIndex) => startupProgress.reportProgress("registers", entryIndex),
-          }),
-        ),
-    },
+    onUpgradeProgress: (entryIndex) => startupProgress.reportProgress("registers", entryIndex),
     passphrase,
     sharedKeyrings: base.sharedKeys,
     now,

@@ -13,7 +13,6 @@ import {
 } from "@attestry/notary/internal/collections";
 import type { Fact, NotaryState } from "@attestry/notary/internal/map";
 import type { AnyTables, Sql } from "@attestry/platform/internal/db";
-import { createSealCheck, type SealCheck } from "@attestry/platform/internal/keys";
 import { readPages, selectMax } from "@attestry/platform/internal/sql";
 import type { ItemKind, ItemValues, RegisterStore } from "../../store/register-store.ts";
 import type { KeyedSecrets } from "../../store/secrets/secrets.ts";
@@ -24,11 +23,11 @@ import {
 } from "../../store/state/application-state.ts";
 import type { BlindingSecret } from "../../store/state/blinding.ts";
 import { createProver, type RegisterProver, readTally } from "../../store/state/register-prover.ts";
-import type { LegacyFormats } from "../../store/state/start-registers.ts";
 import { fromApplicationRow } from "../../store/tables/application-rows.ts";
 import { readItems } from "../../store/tables/item-kinds.ts";
 import { listPendingEntries, listPendingIds } from "../../store/tables/pending-entries.ts";
 import type { RegisterTables } from "../../store/tables/register-schema.ts";
+import { createRowChecks } from "../../upgrade/inspect-legacy-rows.ts";
 
 export type InspectedValue<T> = T | undefined | typeof unproved;
 
@@ -39,7 +38,6 @@ export interface InspectorDeps {
   readonly notaryState: NotaryState;
   readonly registers: readonly string[];
   readonly blinding: BlindingSecret;
-  readonly legacyFormats?: LegacyFormats | undefined;
   /** Undefined without the keyring's passphrase. */
   readonly secrets?: KeyedSecrets | undefined;
   /** False if that key of the names is damaged. */
@@ -69,19 +67,17 @@ export interface RegisterInspector extends InspectorDeps, ItemSources, DocumentS
 const pageSize = 400;
 
 export function createInspector(deps: InspectorDeps): RegisterInspector {
-  const { store, backup, notaryState, blinding, legacyFormats } = deps;
+  const { store, backup, notaryState, blinding } = deps;
   const damagedItems = new Map<string, ItemId<ItemKind>>();
   /** For each damaged item, what `findIntactValue` has found. Cached, since it is needed for each of the item's rows. */
   const intactValues = new Map<string, unknown>();
-  const isSealedNow = createSealCheck(notaryState.keys);
-  const hasValidSeal: SealCheck = async (...sealArgs) =>
-    (await isSealedNow(...sealArgs)) || (await legacyFormats?.isSealed(...sealArgs)) === true;
   let isStopped = false;
   const waitForWrites = async (): Promise<void> => {
     if (!isStopped) isStopped = !(await waitForOtherWriters(() => listPendingIds(store))); // if the notary is stopped, wait only once
     await notaryState.log.refresh();
   };
   const prover = createProver({ store, notaryState, blinding, waitForWrites });
+  const rowChecks = createRowChecks({ store, notaryState, prover });
 
   async function awaitsRows({ index }: Fact): Promise<boolean> {
     if (index === undefined) return false;
@@ -113,7 +109,7 @@ export function createInspector(deps: InspectorDeps): RegisterInspector {
     );
     for (const row of rows as RegisterTables["applications"][]) {
       const value = fromApplicationRow(row);
-      if (row.seal && (await hasValidSeal(unsignedSealContentOf(value), String(row.seal))))
+      if (row.seal && (await rowChecks.hasValidSeal(unsignedSealContentOf(value), String(row.seal))))
         sealed.set(String(row.number), { ...value, seal: row.seal });
     }
     return sealed;
@@ -150,13 +146,11 @@ export function createInspector(deps: InspectorDeps): RegisterInspector {
     readItems: readInspectedItems,
     damagedItems,
     incompleteItems: [],
-    hasValidSeal,
+    ...rowChecks,
     waitForWrites,
     awaitsRows,
     tablesOf: tablesOf(store),
     backupTablesOf: backup && tablesOf(backup),
-    awaitsUpgrade: async (table, row) => (await legacyFormats?.isLegacyRow(table, row, prover)) === true,
-    requiredPartFor: legacyFormats?.requiredValueIn,
     isPending: async (digest) => (await listPendingEntries(store)).some(({ body }) => equalBytes(sha256(body), digest)),
     async readApplication(register, number) {
       const value = (await readInspectedItems("application", register, [String(number)])).get(String(number));

@@ -14,6 +14,7 @@ import {
   unproved,
 } from "@attestry/notary/internal/collections";
 import { selectRows } from "@attestry/platform/internal/sql";
+import { isOutlineField } from "../../fields/place-fields.ts";
 import { parseHistoryStep } from "../../model/history-step.ts";
 import type { StoredApplication } from "../../store/register-store.ts";
 import { importedHashesOf } from "../../store/state/imported-step.ts";
@@ -45,14 +46,15 @@ const erasedValueFinding = {
 } as const;
 
 /** Whether a stored value decrypts, matches its hash, and has the right search key. True if the key to decrypt is missing. */
-function isIntact({ secrets, legacyFormats }: RegisterInspector, { digest, sealed, look_up }: SecretRow): boolean {
+function isIntact({ secrets }: RegisterInspector, { digest, sealed, look_up }: SecretRow): boolean {
   if (secrets === undefined) return true;
   try {
     const opening = secrets.decryptValue(digest, sealed);
     const { lookUp } = secrets.encryptAs(digest, opening);
-    if (!look_up?.length) return lookUp === undefined || legacyFormats?.mayLackSearchKey(opening.field) === true;
+    // An outline may be stored without its search key.
+    if (!look_up?.length) return lookUp === undefined || isOutlineField(opening.field);
     const isStored = (key: Uint8Array | undefined): boolean => key !== undefined && equalBytes(key, look_up);
-    return isStored(lookUp) || legacyFormats?.otherSearchKeys(opening.value, secrets).some(isStored) === true;
+    return isStored(lookUp) || isStored(secrets.spacedSearchKeyOf(opening.value));
   } catch {
     return false; // harmless: probe
   }

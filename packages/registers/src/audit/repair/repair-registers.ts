@@ -10,13 +10,17 @@ import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import { type Collection, digestOf, type ItemId, repairCollections } from "@attestry/notary/internal/collections";
 import type { RepairOutcome, SaveEvidence, Storage } from "@attestry/platform/internal/db";
 import type { Logger } from "pino";
+import { type DerivedRegisters, deriveRegisters } from "../../derive/derive-registers.ts";
 import { openRegisterStore } from "../../store/register-store.ts";
 import { createSecretsKey, loadExistingSecrets } from "../../store/secrets/secrets-key.ts";
 import { createBlinding } from "../../store/state/blinding.ts";
 import { createStateEntry } from "../../store/state/register-entries.ts";
 import { describeItem } from "../../store/state/register-facts.ts";
+import type { LogFacts } from "../../store/state/register-log-writer.ts";
 import { loadRegisterState } from "../../store/state/register-state.ts";
-import { type LogFacts, type RegistersUpgrade, startRegisters } from "../../store/state/start-registers.ts";
+import { startRegisters } from "../../store/state/start-registers.ts";
+import { writeDerivedFacts } from "../../upgrade/underived-records.ts";
+import { upgradeRegisters } from "../../upgrade/upgrade-registers.ts";
 import {
   documentCollections,
   historyCollection,
@@ -24,7 +28,6 @@ import {
   keyCollections,
 } from "../collections/register-collections.ts";
 import { createInspector, type InspectorDeps, type RegisterInspector } from "../collections/register-inspector.ts";
-import { type DerivedRegisters, deriveRegisters } from "../derive/derive-registers.ts";
 import { listLosses, type WriteOffOptions, writeOff } from "./write-off.ts";
 
 export interface RepairRegistersDeps {
@@ -35,8 +38,6 @@ export interface RepairRegistersDeps {
   readonly backup?: Storage | undefined;
   readonly saveEvidence: SaveEvidence;
   readonly writeOff?: WriteOffOptions | undefined;
-  /** Needed unless this version made the registers. */
-  readonly upgrade?: RegistersUpgrade | undefined;
   readonly logger: Logger;
 }
 
@@ -57,7 +58,7 @@ const maxRounds = 6;
  * @throws the errors of `openRegisterStore` and `RegisterContext.transact`
  */
 export async function repairRegisters(deps: RepairRegistersDeps): Promise<RegistersRepair> {
-  const { storage, issuer, passphrase, logger, upgrade } = deps;
+  const { storage, issuer, passphrase, logger } = deps;
   const { folder } = storage;
   const notaryState = issuer.notaryState;
   await using resources = new AsyncDisposableStack();
@@ -117,7 +118,8 @@ export async function repairRegisters(deps: RepairRegistersDeps): Promise<Regist
   });
   const { blinding, logWriter, ruleFiles: rules } = state;
   try {
-    await startRegisters(state, { store, issuer, logger }, upgrade);
+    await startRegisters(state, { store, issuer, logger });
+    await upgradeRegisters(state, { store, issuer, logger });
     await blinding.findFactStore();
   } catch (error) {
     if (!isAttestryError(error) || !["USAGE", "UNAVAILABLE_MISMATCH"].includes(error.code)) throw error;
@@ -142,20 +144,18 @@ export async function repairRegisters(deps: RepairRegistersDeps): Promise<Regist
 
   await state.transact(async () => {
     const secrets = await loadSecrets();
-    const legacyFormats = await upgrade?.inspect(store, notaryState, rules);
     const repairItems = () =>
       repairUntilStable(itemTables.collections, {
         ...baseDeps,
         blinding,
         registers: [...rules.keys()],
         secrets,
-        legacyFormats,
         deriveValue,
       });
     const lossesOf = ({ damagedItems, incompleteItems }: RegisterInspector) =>
       Map.groupBy([...damagedItems.values(), ...incompleteItems], ({ register }) => register);
     let remaining = await repairItems();
-    if (await upgrade?.completeAfterRepair(remaining.inspector, logFacts)) remaining = await repairItems();
+    if (await writeDerivedFacts(remaining.inspector, logFacts)) remaining = await repairItems();
     for (const [register, lostItems] of lossesOf(remaining.inspector))
       if (deps.writeOff)
         writtenOff.push(...(await writeOff(remaining.inspector, logFacts, deps.writeOff, register, lostItems)));

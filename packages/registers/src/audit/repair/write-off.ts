@@ -9,7 +9,7 @@ import { factNameOf, type ItemId, unproved } from "@attestry/notary/internal/col
 import { selectRows } from "@attestry/platform/internal/sql";
 import { parcelsOpenedBy } from "../../store/register-store.ts";
 import { isDecided, isPending, parseApplication } from "../../store/state/application-state.ts";
-import type { LogFacts } from "../../store/state/start-registers.ts";
+import type { LogFacts } from "../../store/state/register-log-writer.ts";
 import { listWaiting } from "../../store/tables/application-queries.ts";
 import type { RegisterInspector } from "../collections/register-inspector.ts";
 

@@ -49,6 +49,11 @@ export interface ValueCipher {
   decryptValue(digest: Uint8Array, ciphertext: Uint8Array, location: string): ValueOpening;
   /** The search key of a name or place, independent of case, accents and punctuation. */
   nameSearchKeyOf(name: string): Uint8Array;
+  /**
+   * The other key under which a name may be stored. It keeps the name's spaces and punctuation. Such keys are not replaced,
+   * since only decrypting every value would show which rows have them.
+   */
+  spacedSearchKeyOf(name: string): Uint8Array;
   /** The search key of the outlines in a square of the index map. */
   cellSearchKeyOf(cell: string): Uint8Array;
   /** Encrypts the files of the search index. */
@@ -56,9 +61,6 @@ export interface ValueCipher {
   /** A made-up hash for a missing item. An item always gets the same one, and it cannot be told from a real hash. */
   decoyHashOf(item: string): Hash;
 }
-
-/** Search keys, other than the one that it would get now, under which a name may be stored. */
-export type LegacySearchKeys = (name: string, cipher: Pick<ValueCipher, "cellSearchKeyOf">) => Uint8Array[];
 
 /** Derives a 32-byte key for one purpose from the registers' key. */
 export function deriveKey(dataKey: Uint8Array, purpose: string): Uint8Array {
@@ -99,6 +101,7 @@ export function createValueCipher(dataKey: Uint8Array): ValueCipher {
     encryptAs,
     decryptValue: (digest, ciphertext, location) => decryptOpening(encryptionKey, digest, ciphertext, location),
     nameSearchKeyOf,
+    spacedSearchKeyOf: (name) => hmacOf(normalizeName(name)),
     cellSearchKeyOf: hmacOf,
     // The number changes with the index's keys. Earlier files then cannot be opened, and are made again.
     indexKey: createSecretKey(deriveKey(dataKey, "register index 5")),

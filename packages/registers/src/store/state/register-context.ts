@@ -10,7 +10,6 @@ import type { Notary } from "@attestry/notary/internal/notary";
 import type { NewClaim, VaultPapers } from "@attestry/vault/internal/papers";
 import type { RegisterLedgers } from "../../ledger/register-ledgers.ts";
 import type { RegisterKind } from "../../model/register-kind.ts";
-import type { LegacySearchKeys } from "../secrets/value-cipher.ts";
 import type { CheckedSecrets } from "./checked-secrets.ts";
 import type { DuplicateIndex } from "./duplicate-index.ts";
 import type { GapStore } from "./gap-store.ts";
@@ -50,7 +49,6 @@ export interface ReadContext {
   readonly vaultPapers: Pick<VaultPapers, "claim" | "find"> | undefined;
   /** As `ActionLog.listAll`. */
   listActions(): Promise<PossiblyIncomplete<RecordedAction>>;
-  readonly otherSearchKeys?: LegacySearchKeys | undefined;
   /** The notary's earlier signing keys, each with the index of the log entry that replaced it. */
   readonly earlierIssuers: readonly EarlierIssuer[];
   /** The notary as a party. It holds the office that rule files call "keeper". */

@@ -14,6 +14,9 @@ import type { BlindingSecret } from "./blinding.ts";
 import { type DraftEntry, signEntries } from "./register-entries.ts";
 import { encodeTally, parseTally, tallyFactName } from "./register-facts.ts";
 
+/** Logs the next values of items, by their facts' names. It writes no rows. */
+export type LogFacts = (register: string, nextValues: ReadonlyMap<string, unknown>) => Promise<void>;
+
 interface RegisterWrite {
   /** At least one. */
   readonly entries: readonly DraftEntry[];

@@ -195,7 +195,7 @@ async function addReasonCodes({ db, addColumn }: Migrator): Promise<void> {
 
 /**
  * Adds the columns and the table that the check against the log needs. The first start fills them in
- * (`app/upgrade/registers/`).
+ * (`upgrade/backfill-registers.ts`).
  */
 async function addProofs({ addColumn, createTable }: Migrator): Promise<void> {
   await addColumn("applications", "supplied", "long", "[]");

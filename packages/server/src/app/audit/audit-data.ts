@@ -208,13 +208,11 @@ async function* auditAll(
   });
   const vault = yield* runPart("vault", () => auditPart(partInfos.vault, damagedFiles, vaultAudit));
   const { auditRegisters } = await import("@attestry/registers/internal/audit");
-  const { registersUpgrade } = await import("../upgrade/registers/index.ts");
   const registersAudit = auditRegisters({
     storage,
     location: { data: folder.folder, database },
     notaryState,
     isLogIntact,
-    upgrade: registersUpgrade,
     passphrase,
     bookmarks,
     onProgress: options.onRecords,

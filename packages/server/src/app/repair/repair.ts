@@ -30,7 +30,6 @@ import { acquireFolderLock } from "../backup/folder-lock.ts";
 import { createKeyExchange } from "../keys/shared/key-exchange.ts";
 import { removeMovedAccess } from "../upgrade/access-upgrade.ts";
 import { openNotary } from "../upgrade/open-notary.ts";
-import { registersUpgrade } from "../upgrade/registers/index.ts";
 import { type BackupCopy, type BackupCopyLocation, restoreBackupCopy } from "./backup-copy.ts";
 import { logWriteOff } from "./log-write-off.ts";
 import { removeOrphanedContent } from "./remove-orphaned-content.ts";
@@ -224,7 +223,7 @@ async function repairFeatures(job: RepairJob): Promise<Pick<KeyWrapper, "unwrap"
   const announce = (register: string, what: string) => logWriteOff(deps, { register, what, reason });
   const writeOff = names && { names, logWriteOff: announce };
   const registersOutcome = await runRepairPart(job, "the registers", ["registers.db"], () =>
-    repairRegisters({ ...deps, writeOff, upgrade: registersUpgrade }),
+    repairRegisters({ ...deps, writeOff }),
   );
   addResult(job, registersOutcome);
   job.writtenOff.push(...(registersOutcome?.writtenOff ?? []));

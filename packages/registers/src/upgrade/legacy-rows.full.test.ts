@@ -5,13 +5,13 @@ import { test } from "node:test";
 import { concatBytes, encodeBase64, encodeUtf8 } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { digestOf } from "../../../../../notary/src/log/state/item-facts.ts";
-import { dataFolder } from "../../../../../platform/src/folder/data-folder.ts";
-import { openOrCreateSigner } from "../../../../../platform/src/keys/file-signer.ts";
-import { fromApplicationRow } from "../../../../../registers/src/store/tables/application-rows.ts";
-import { createPerson, startRegister } from "../../../../../registers/test-kit/register.ts";
-import { findingsOf } from "../../../../test-kit/backup.ts";
-import { startTestServer } from "../../../../test-kit/notary.ts";
+import { digestOf } from "../../../notary/src/log/state/item-facts.ts";
+import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
+import { openOrCreateSigner } from "../../../platform/src/keys/file-signer.ts";
+import { findingsOf } from "../../../server/test-kit/backup.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
+import { fromApplicationRow } from "../store/tables/application-rows.ts";
 
 test("the upgrade renews the seals of 0.2.0, but not that of an edited application", async (t) => {
   const { server, apply, ownTitle } = await startRegister(t);

@@ -18,24 +18,26 @@ import {
 import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import type { ItemId } from "@attestry/notary/internal/collections";
 import { selectRows } from "@attestry/platform/internal/sql";
-import type { ReplayStore } from "@attestry/registers/internal/registers";
+import type { ReplayStore } from "../derive/replay-store.ts";
+import {
+  parcelsOpenedBy,
+  type RegisterItemChange,
+  type RegisterStore,
+  type StoredApplication,
+} from "../store/register-store.ts";
 import {
   encodeApplication,
   isDecided,
   isPending,
-  type LoggedRuleFile,
-  parcelsOpenedBy,
   parseApplication,
-  putUnsignedApplication,
   type RegisterApplication,
-  type RegisterItemChange,
-  type RegisterStore,
-  readItems,
-  type StoredApplication,
   stepHashOf,
-  toStoredItem,
   unsignedSealContentOf,
-} from "@attestry/registers/internal/store";
+} from "../store/state/application-state.ts";
+import { toStoredItem } from "../store/state/register-facts.ts";
+import type { LoggedRuleFile } from "../store/state/rule-files.ts";
+import { readItems } from "../store/tables/item-kinds.ts";
+import { putUnsignedApplication } from "../store/tables/pending-entries.ts";
 
 export interface LegacyItemsDeps {
   readonly store: RegisterStore;

@@ -7,10 +7,10 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
-import { auditData } from "../../../../server/src/app/audit/audit-data.ts";
-import { repair } from "../../../../server/src/app/repair/repair.ts";
-import { startTestServer } from "../../../../server/test-kit/notary.ts";
-import { createPerson, startRegister } from "../../../test-kit/register.ts";
+import { auditData } from "../../../server/src/app/audit/audit-data.ts";
+import { repair } from "../../../server/src/app/repair/repair.ts";
+import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { createPerson, startRegister } from "../../test-kit/register.ts";
 
 test("missing records are derived from their steps, and a lost register is not silently restarted", async (t) => {
   const { server, apply, ownTitle, officer, registrar } = await startRegister(t);

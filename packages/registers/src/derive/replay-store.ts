@@ -4,7 +4,7 @@
  */
 import { DatabaseSync } from "node:sqlite";
 import type { RecordState } from "@attestry/core/register";
-import type { StoredExtract } from "../../store/register-store.ts";
+import type { StoredExtract } from "../store/register-store.ts";
 
 export interface DerivedRecord {
   readonly number: string;

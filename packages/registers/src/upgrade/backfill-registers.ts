@@ -8,29 +8,27 @@ import { encodeUtf8 } from "@attestry/core";
 import { recordSubject, rulesContentType, rulesSubject } from "@attestry/core/register";
 import { digestOf, factNameOf } from "@attestry/notary/internal/collections";
 import type { NotaryState } from "@attestry/notary/internal/map";
-import { type DerivedRecord, type DerivedRegisters, deriveRegisters } from "@attestry/registers/internal/registers";
+import { type DerivedRegisters, deriveRegisters } from "../derive/derive-registers.ts";
+import type { DerivedRecord } from "../derive/replay-store.ts";
+import type { RegisterItemChange } from "../store/register-store.ts";
+import { type BlindingSecret, blindingSubject } from "../store/state/blinding.ts";
+import { createEndingEntry, replaced } from "../store/state/paper-endings.ts";
+import { createStateEntry } from "../store/state/register-entries.ts";
 import {
-  type BlindingSecret,
-  blindingSubject,
-  createEndingEntry,
-  createStateEntry,
   encodeTally,
   encodeValueStatus,
   hashesWithValues,
-  hasOwnRows,
-  type LoggedRuleFile,
-  type RegisterItemChange,
-  type RegisterLogWriter,
-  type RegistersStartDeps,
-  type RuleFiles,
-  readSecrets,
   registersSubject,
-  replaced,
   stateContentType,
   tallyFactName,
   toStoredItem,
   valueFactName,
-} from "@attestry/registers/internal/store";
+} from "../store/state/register-facts.ts";
+import type { RegisterLogWriter } from "../store/state/register-log-writer.ts";
+import type { LoggedRuleFile, RuleFiles } from "../store/state/rule-files.ts";
+import type { RegistersStartDeps } from "../store/state/start-registers.ts";
+import { hasOwnRows } from "../store/tables/item-kinds.ts";
+import { readSecrets } from "../store/tables/secret-queries.ts";
 import { readVerifiedApplicationItems } from "./read-verified-application-items.ts";
 import { underivedValue } from "./underived-records.ts";
 

@@ -11,22 +11,18 @@ import type { NotaryState } from "@attestry/notary/internal/map";
 import { putRows } from "@attestry/platform/internal/db";
 import { createSealCheck, type SealedContent } from "@attestry/platform/internal/keys";
 import { selectRows } from "@attestry/platform/internal/sql";
-import {
-  blindingSubject,
-  type FollowRequest,
-  type RegisterProver,
-  type RegisterStore,
-  type RegisterTables,
-  type RegisterWriter,
-  type Subscriber,
-  sealedSubscriptionsSubject,
-  stateContentType,
-  writeItem,
-} from "@attestry/registers/internal/store";
+import type { RegisterStore, Subscriber } from "../store/register-store.ts";
+import { blindingSubject } from "../store/state/blinding.ts";
+import { sealedSubscriptionsSubject, stateContentType } from "../store/state/register-facts.ts";
+import type { RegisterProver } from "../store/state/register-prover.ts";
+import type { RegisterWriter } from "../store/state/register-writer.ts";
+import type { FollowRequest } from "../store/state/subscriptions.ts";
+import { writeItem } from "../store/tables/item-kinds.ts";
+import type { RegisterTables } from "../store/tables/register-schema.ts";
 
 type FollowedRow = RegisterTables["followed"];
 
-interface SubscriptionSources {
+export interface SubscriptionSources {
   readonly store: RegisterStore;
   readonly notaryState: NotaryState;
   readonly prover: Pick<RegisterProver, "readFacts">;

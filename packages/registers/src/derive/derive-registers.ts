@@ -25,11 +25,11 @@ import {
   stepContentType,
 } from "@attestry/core/register";
 import type { NotaryState } from "@attestry/notary/internal/map";
-import { parseHistoryStep } from "../../model/history-step.ts";
-import { parcelsOpenedBy, type RegisterStore } from "../../store/register-store.ts";
-import type { RegisterTally } from "../../store/state/register-facts.ts";
-import type { RuleFiles } from "../../store/state/rule-files.ts";
-import { scanEntries } from "../../store/tables/step-queries.ts";
+import { parseHistoryStep } from "../model/history-step.ts";
+import { parcelsOpenedBy, type RegisterStore } from "../store/register-store.ts";
+import type { RegisterTally } from "../store/state/register-facts.ts";
+import type { RuleFiles } from "../store/state/rule-files.ts";
+import { scanEntries } from "../store/tables/step-queries.ts";
 import { createReplayStore, type ReplayStore } from "./replay-store.ts";
 
 export interface DerivedRegisters extends Disposable {

@@ -5,13 +5,11 @@ import { recordSubject } from "@attestry/core/register";
 import type { NotaryState } from "@attestry/notary/internal/map";
 import type { SealCheck } from "@attestry/platform/internal/keys";
 import { type AnyRow, deleteRows, selectRows } from "@attestry/platform/internal/sql";
-import {
-  fromApplicationRow,
-  putUnsignedApplication,
-  type RegistersStartDeps,
-  type RegisterTables,
-  unsignedSealContentOf,
-} from "@attestry/registers/internal/store";
+import { unsignedSealContentOf } from "../store/state/application-state.ts";
+import type { RegistersStartDeps } from "../store/state/start-registers.ts";
+import { fromApplicationRow } from "../store/tables/application-rows.ts";
+import { putUnsignedApplication } from "../store/tables/pending-entries.ts";
+import type { RegisterTables } from "../store/tables/register-schema.ts";
 
 /** Version 0.2.0 sealed unsigned applications in a format of their own. It is in base64 with padding. */
 export function createLegacySealCheck(keys: readonly PublicKey[]): SealCheck {
