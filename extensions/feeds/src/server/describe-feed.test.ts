@@ -34,7 +34,7 @@ testCases(
       stub({ proposedAt, definitions: [{ overdueHours: 10 }] }),
       stub({ readApproval: async () => ({ isApproved: true }) }),
       stub({
-        listNights: async () => [{ state, exportedAt, counts: {} }],
+        listNights: async () => [{ state, completeAt: exportedAt, counts: {} }],
         listAlarms: async () => [],
         async checkNight() {},
       }),

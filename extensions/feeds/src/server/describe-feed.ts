@@ -59,9 +59,7 @@ export async function describeFeed(
   const lastNight = nights.at(-1);
   if (lastNight !== undefined) await store.checkNight(lastNight.id);
   // An export that repeats an earlier one, as an empty one does, still shows that the office's system runs.
-  const times = nights.flatMap(({ state, exportedAt, completeAt = exportedAt }) =>
-    state === "taken" || state === "older" ? completeAt : [],
-  );
+  const times = nights.flatMap(({ state, completeAt }) => (state === "taken" || state === "older" ? completeAt : []));
   const takenAt = times.sort().at(-1);
   const lastSuccess = {
     succeededAt: takenAt === undefined ? undefined : Date.parse(takenAt) / 1000,

@@ -142,7 +142,7 @@ test("an alarm whose row was edited is not shown", async (t) => {
   await assert.rejects(show(), /edited/);
 });
 
-const restored: Case = { alarm: { kind: "vanished" }, past: { goneIds: new Set(["a"]) } };
+const restored: Case = { alarm: { kind: "vanished", isLoss: true }, past: { goneIds: new Set(["a"]) } };
 const acceptedGroup = { ...group, state: "accepted" } as const;
 const carriedOut = stub<FeedPast>({ nights: [{ memberCounts: { a: 0 } }] });
 testCases(

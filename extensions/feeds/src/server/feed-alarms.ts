@@ -5,9 +5,10 @@ import type { Principal } from "@attestry/notary/internal/access";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { type Comparison, type FeedTarget, isWithheld } from "./model/feed-target.ts";
 import { isRestored } from "./store/alarm-state.ts";
-import { type FeedPast, isAboutLoss } from "./store/feed-past.ts";
-import { type AlarmDetails, type FeedStore, listSampleIds, recordKeyOf, type StoredAlarm } from "./store/feed-store.ts";
+import type { FeedPast } from "./store/feed-past.ts";
+import { type AlarmDetails, type FeedStore, listSampleIds, type StoredAlarm } from "./store/feed-store.ts";
 import { countMembers, countReviewed } from "./store/group-members.ts";
+import { findRecordKey } from "./store/record-key.ts";
 
 export interface Decision {
   readonly state: "accepted" | "rejected";
@@ -44,8 +45,8 @@ const obstacleMessages: Readonly<Record<FeedObstacle["code"], string>> = {
 const obstacleError = (obstacle: FeedObstacle["code"], message = obstacleMessages[obstacle]): AttestryError =>
   new AttestryError("CONFLICT_EXISTS", message, { data: { obstacle } });
 
-/** Only the rules that version 0.5.0 wrote refuse a removal. */
-const oldRemovalRulesMessage =
+/** The rules that a feed proposes allow every removal, so new rules are the cure. */
+const removalRulesMessage =
   "The approved rules do not remove a record in this state. Leave the alarm open. An administrator saves the feed's settings again, and the officers approve them.";
 
 /** Compares an alarm's item with its record again. An item that must no longer be kept is deleted. */
@@ -126,7 +127,7 @@ export async function showAlarm(
     ...(alarm.hasMembers && { reviewCount: countReviewed(alarm, past), remainingCount: countMembers(alarm, past) }),
     ...(alarm.pattern !== undefined && { isUniform: true }),
     ...(sample && { sample: await showSample(context, principal, sample) }),
-    ...(isAboutLoss(alarm) && { isLoss: true }),
+    ...(alarm.isLoss && { isLoss: true }),
     ...(decided && { decided }),
     ...(details?.lastSeenAt && { lastSeenAt: details.lastSeenAt }),
     ...(obstacle && { obstacle: { code: obstacle } }),
@@ -175,7 +176,7 @@ export async function decideAlarm(
   if (state === "accepted" && isRestored(alarm, context.past))
     throw obstacleError("outdated", "A later export has what was missing, so there is nothing to accept.");
   if (state === "accepted" && obstacle === "rules" && alarm.kind === "vanished")
-    throw obstacleError(obstacle, oldRemovalRulesMessage);
+    throw obstacleError(obstacle, removalRulesMessage);
   if (state === "accepted" && obstacle !== undefined) throw obstacleError(obstacle);
   if (isAdoption) checkAdoption(state, comparison);
   if (state === "accepted" && details?.item !== undefined && comparison?.kind === "different") {
@@ -193,7 +194,7 @@ export async function decideAlarm(
   // Whoever could only reject has not said that the record is right: the office may have blacked something out.
   const isOvertaken = obstacle === "pending" || obstacle === "outdated";
   const hadNoChoice = obstacle !== undefined && (alarm.kind === "file" || !isOvertaken);
-  const recordKey = alarm.recordKey ?? (details?.number && recordKeyOf(await store.loadHasher(), feed, details.number));
+  const recordKey = await findRecordKey(store, feed, alarm);
   const { kind, id, name, roles, registerRoles = [] } = principal;
   const result = {
     ...alarm,

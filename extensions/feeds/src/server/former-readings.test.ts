@@ -4,8 +4,8 @@ import { test } from "node:test";
 import type { FeedMapping, FeedTable } from "@attestry/intake/feed";
 import { countsOf, startFeedOffice } from "../../test-kit/server/feeds.ts";
 import type { Comparison } from "./model/feed-target.ts";
-import { compareRows, findFormerReadings } from "./night/former-readings.ts";
 import type { Candidate } from "./night/night-context.ts";
+import { compareRows, findFormerReadings } from "./night/upgrade/former-readings.ts";
 
 const mappingOf = (table: Partial<FeedTable>): FeedMapping => ({
   scope: "full",

@@ -204,7 +204,7 @@ test("accepting a group of version 0.5.0 asks for an alarm for each", { skip: sk
   const readLogSize = () => notary.status.head.size;
   const store = createFeedStore({ access, deriveSecret: () => assert.fail(), readLogSize });
   const facts = { id: "a".repeat(32), kind: "changed", count: 23, night: "", raisedAt: "", difference: "" } as const;
-  await store.putAlarm(register, { ...facts, state: "open", raisedSize: readLogSize() });
+  await store.putAlarm(register, { ...facts, isLoss: false, state: "open", raisedSize: readLogSize() });
   await feeds.decide(localPrincipal, register, facts.id, { state: "accepted", reason: "Show me each" });
   await deliver("2");
   assert.equal((await feeds.listAlarms(localPrincipal, register, { state: "open" })).length, 23);

@@ -45,8 +45,8 @@ const findLatest = (files: readonly MappedFile[], time: "modifiedAtMs" | "change
   Math.max(...files.map((file) => file[time]));
 
 /**
- * Version 0.5.0 took all of a folder's sets as one export. A set that lay there at the time is `taken`. One that is as old,
- * but was copied since, `may` have been.
+ * A night without `set` has taken all of a folder's sets as one export. A set that lay there at the time is `taken`. One that
+ * is as old, but was copied since, `may` have been.
  */
 export function findMergedState(
   files: readonly MappedFile[],

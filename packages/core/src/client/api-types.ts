@@ -933,7 +933,7 @@ export interface FeedAlarm {
   }[];
   /** With `count`: how many records it still stands for. If it is accepted, they wait for an export that has them */
   readonly remainingCount?: number;
-  /** With `count`: how many of those records it keeps under review now. Absent for an alarm of version 0.5.0 */
+  /** With `count`: how many of those records it keeps under review now. Absent if the alarm has no list of them */
   readonly reviewCount?: number;
   /** The export merely lacks a row, an image or values */
   readonly isLoss?: boolean;

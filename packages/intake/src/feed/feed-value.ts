@@ -49,7 +49,7 @@ export interface TableColumns {
   positionOf(column: string): number;
   readonly dayFormat: DayFormat;
   readonly empty?: EmptyTexts | undefined;
-  /** Reads as version 0.5.0 did, which dropped every placeholder, also from a name. */
+  /** Drops every placeholder, also from a name. Stored records may have been read that way. */
   readonly dropsAllPlaceholders?: boolean;
 }
 

@@ -50,7 +50,7 @@ export interface ExportedRecord {
   readonly repeatCount?: number;
   /** Why it must not become a new record. A record that exists already is still compared with it. */
   readonly doubt?: BadRow;
-  /** The record as version 0.5.0 read these rows, if that dropped a text which is now kept. */
+  /** The record as read with `dropsAllPlaceholders`, if that drops a text which is otherwise kept. */
   readonly formerRecord?: OldRecord;
   /** Whether `some` or `all` of those texts fill so much of their columns that they are hardly names. */
   readonly keepsCommonText?: "some" | "all" | undefined;
@@ -64,7 +64,7 @@ export interface RowPart {
   fileIndex?: number;
   fault?: Pick<BadRow, "code" | "column">;
   doubt?: "not_record" | "holder";
-  /** The row as version 0.5.0 read it, if that differs. */
+  /** The row as read with `dropsAllPlaceholders`, if that differs. */
   former?: RowPart;
   /** The placeholders that it keeps without the mapping's word, each with its table and column. */
   keptTexts?: string[];

@@ -3,7 +3,6 @@ import type { FeedAlarm, FeedDifference } from "@attestry/core/client";
 import { type Backlog, type Comparison, type ItemToWrite, isWithheld } from "../model/feed-target.ts";
 import type { StoredAlarm, StoredNight } from "../store/feed-store.ts";
 import { markImageless } from "./fingerprint-cache.ts";
-import { compareRows, type FormerReadings } from "./former-readings.ts";
 import {
   type Candidate,
   createRemoval,
@@ -12,6 +11,7 @@ import {
   refuse,
   storeFiles,
 } from "./night-context.ts";
+import { compareRows, type FormerReadings } from "./upgrade/former-readings.ts";
 
 export type Different = Extract<Comparison, { kind: "different" }>;
 
@@ -142,11 +142,11 @@ async function addFirstFile(context: NightContext, candidate: ComparedCandidate)
 }
 
 /** Whether an earlier alarm with the row's difference spares it a new one. */
-export function standsFor({ state, isLoss, recordKey }: StoredAlarm, row: ComparedCandidate): boolean {
+export function standsFor({ state, isLoss, isLossGuessed, recordKey }: StoredAlarm, row: ComparedCandidate): boolean {
   if (state !== "rejected") return true;
   // Whoever rejects a missing row has not decided about one that is marked as deleted.
-  if (isLoss && row.item.isRemoved && row.row !== undefined) return false;
-  // Version 0.5.0, whose alarms have no `recordKey`, withheld no image when an alarm could only be rejected.
+  if (isLoss && !isLossGuessed && row.item.isRemoved && row.row !== undefined) return false;
+  // A rejection without `recordKey` withholds no image, so a withheld difference needs an alarm of its own.
   return recordKey !== undefined || !isWithheld(row.comparison);
 }
 

@@ -36,8 +36,9 @@ test("a rejection stands for its difference, unless the person has decided somet
   assert.equal(standsFor({ ...rejected, isLoss: true }, vanished), true);
   assert.equal(standsFor({ ...rejected, isLoss: true }, { ...vanished, row: 7 }), false, "now marked as deleted");
   const shielded = markedChange({ obstacle: "erased" });
+  assert.equal(standsFor({ ...rejected, isLoss: true, isLossGuessed: true }, { ...vanished, row: 7 }), true);
   assert.equal(standsFor(rejected, shielded), true);
-  assert.equal(standsFor({ state: "rejected" } as StoredAlarm, shielded), false, "rejected in version 0.5.0");
+  assert.equal(standsFor({ state: "rejected" } as StoredAlarm, shielded), false, "without a record's key");
 });
 
 test("a changed file names the alarm, whatever else has changed", () => {

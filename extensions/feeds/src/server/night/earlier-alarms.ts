@@ -1,6 +1,6 @@
 /** What an export shows about earlier alarms. An export that lacks a row, or its image, shows nothing about it. */
 import { inChunks } from "@attestry/platform/internal/system";
-import { type FeedPast, isAboutLoss } from "../store/feed-past.ts";
+import type { FeedPast } from "../store/feed-past.ts";
 import { type GroupMember, recordKeyOf, type StoredAlarm, type StoredNight } from "../store/feed-store.ts";
 import { countMembers, memberListOf, putsUnderReview, readMembers } from "../store/group-members.ts";
 import { putList } from "../store/refusal-list.ts";
@@ -8,13 +8,14 @@ import type { NightRun } from "./apply-export.ts";
 import { isImageless } from "./fingerprint-cache.ts";
 import type { NightContext } from "./night-context.ts";
 import { pageSize } from "./night-scratch.ts";
+import { isListlessGroup } from "./upgrade/listless-groups.ts";
 
 /**
  * An older export can only bring back what was lost, and only if it was written anew, as after a truncated one. It may be
  * an old folder that was copied again, so it does not overrule a person.
  */
 function differsNoMore({ scratch }: NightContext, run: NightRun, alarm: StoredAlarm, number: string): boolean {
-  if (run.isOlder && !(run.isRewritten && isAboutLoss(alarm) && alarm.state !== "accepted")) return false;
+  if (run.isOlder && !(run.isRewritten && alarm.isLoss && alarm.state !== "accepted")) return false;
   const fingerprint = scratch.readFingerprint(number) ?? "";
   return scratch.isSeen(number) && fingerprint !== "" && !(alarm.kind === "file" && isImageless(fingerprint));
 }
@@ -104,7 +105,7 @@ export async function findGoneDifferences(
   for (const alarm of run.knownAlarms.values()) {
     if (goneIds.has(alarm.id) && repeated.has(alarm.id) && !run.isOlder) changes[alarm.id] = false;
     if (goneIds.has(alarm.id) || repeated.has(alarm.id) || alarm.hasMembers) continue;
-    if (alarm.count !== undefined && !run.isOlder) changes[alarm.id] = true; // a group of version 0.5.0
+    if (isListlessGroup(alarm) && !run.isOlder) changes[alarm.id] = true;
     if (alarm.recordKey !== undefined && exportedKeys?.has(alarm.recordKey) === false) continue;
     const number = (await context.store.readAlarmDetails(alarm.id))?.number;
     if (number !== undefined && differsNoMore(context, run, alarm, number)) changes[alarm.id] = true;

@@ -1,9 +1,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { StoredNight } from "../store/feed-store.ts";
-import { addUnlistedVanished, followFound } from "./found-records.ts";
+import { followFound } from "./found-records.ts";
 import type { NightContext } from "./night-context.ts";
 import { type NightScratch, openNightScratch } from "./night-scratch.ts";
+import { addUnlistedVanished } from "./upgrade/unlisted-vanished.ts";
 
 /** A register with that many imported records, whose feed has lost its lists. */
 function contextOf(scratch: NightScratch, count: number): NightContext {

@@ -3,7 +3,6 @@
  * keeps the numbers of the records that it has found in the target, and that were not followed before.
  */
 import type { StoredNight } from "../store/feed-store.ts";
-import { isTooMany } from "./classify-difference.ts";
 import { createRemoval, type NightContext } from "./night-context.ts";
 
 /** Returns the night's `foundPages`. */
@@ -29,24 +28,4 @@ export async function followFound(context: NightContext, nights: readonly Stored
       for (const [index, number] of numbers.entries())
         if (comparisons[index]?.kind === "different") scratch.follow(number, "");
     }
-}
-
-/**
- * The nights of version 0.5.0 kept no lists. So the first night after them asks once about the imported records that it
- * lacks, unless the export is the same as before, or they are so many that the exports cannot have covered them.
- */
-export async function addUnlistedVanished(
-  context: NightContext,
-  night: Pick<StoredNight, "digest">,
-  lastTaken: StoredNight | undefined,
-): Promise<void> {
-  const { definition, target, scratch } = context;
-  if (lastTaken === undefined || lastTaken.foundPages !== undefined) return;
-  if (definition.mapping.scope !== "full" || lastTaken.digest === night.digest) return;
-  const missing: string[] = [];
-  for await (const number of target.listImportedNumbers?.() ?? []) {
-    if (scratch.readFingerprint(number) === undefined && !scratch.isSeen(number)) missing.push(number);
-    if (isTooMany(missing.length, 0)) return;
-  }
-  for (const number of missing) scratch.push("vanished", createRemoval(context, number));
 }

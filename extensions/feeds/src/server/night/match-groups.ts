@@ -1,5 +1,4 @@
 /** Finds the earlier groups that stand for a night's differences, so that those raise no new alarm. */
-import { createHash } from "node:crypto";
 import type { FeedAlarm } from "@attestry/core/client";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { FeedPast } from "../store/feed-past.ts";
@@ -8,6 +7,7 @@ import { countMembers } from "../store/group-members.ts";
 import { type DifferingRow, isTooMany, isTruncated } from "./classify-difference.ts";
 import { findGroupId } from "./group-lists.ts";
 import type { NightContext } from "./night-context.ts";
+import { findListlessGroup } from "./upgrade/listless-groups.ts";
 
 export interface MatchDeps {
   readonly past: FeedPast;
@@ -28,19 +28,6 @@ export async function* readRows({ scratch }: NightContext, kind: FeedAlarm["kind
   }
 }
 
-/** A group of version 0.5.0 has no list. It stands for exactly the rows of its kind that it was raised with. */
-async function findOldGroup(
-  context: NightContext,
-  { past, knownAlarms }: MatchDeps,
-  kind: FeedAlarm["kind"],
-): Promise<StoredAlarm | undefined> {
-  if (!past.alarms.some(({ count, hasMembers }) => count !== undefined && !hasMembers)) return undefined;
-  const hasher = createHash("sha256");
-  for await (const { fingerprint } of readRows(context, kind)) hasher.update(fingerprint);
-  const group = knownAlarms.get(context.hashText(hasher.digest("hex")));
-  return group?.hasMembers ? undefined : group;
-}
-
 /**
  * Matches the scratch's list of that kind. If an export has brought back all but a few of what a truncated one lacked, the
  * office may have withdrawn those few. So their group no longer stands for them.
@@ -50,9 +37,9 @@ export async function matchGroups(
   deps: MatchDeps,
   kind: FeedAlarm["kind"],
 ): Promise<MatchedGroups> {
-  const { past, followedCount } = deps;
-  const oldGroup = await findOldGroup(context, deps, kind);
-  if (oldGroup !== undefined) return { groups: [oldGroup], findGroup: () => oldGroup };
+  const { past, knownAlarms, followedCount } = deps;
+  const listless = await findListlessGroup(context, knownAlarms, readRows(context, kind));
+  if (listless !== undefined) return { groups: [listless], findGroup: () => listless };
   const counts = new Map<string | undefined, number>();
   for await (const row of readRows(context, kind)) {
     const id = findGroupId(context, row);

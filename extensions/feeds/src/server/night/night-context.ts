@@ -38,7 +38,7 @@ export interface Candidate {
   readonly lacksFile?: boolean;
   /** Why the row must not become a new record. */
   readonly doubt?: FeedRefusal["code"];
-  /** The row as version 0.5.0 read it, if that dropped a text which is now kept. */
+  /** The row without any placeholder, if that drops a text which is otherwise kept. */
   readonly former?: Pick<Candidate, "item" | "fingerprint"> & { readonly keepsCommonText?: "some" | "all" | undefined };
   /** The record differs only by the parts of names that the former reading dropped. */
   readonly restoresName?: boolean;

@@ -19,6 +19,7 @@ import { drawSample, toMember } from "./group-lists.ts";
 import { type MatchDeps, matchGroups, readRows } from "./match-groups.ts";
 import { listChangedParts, type NightContext, storeFiles, withoutValues } from "./night-context.ts";
 import { pageSize } from "./night-scratch.ts";
+import { areSingleAlarmsRequested } from "./upgrade/listless-groups.ts";
 
 type AlarmKind = FeedAlarm["kind"];
 
@@ -171,15 +172,6 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
     return isTooMany(count, followedCount) || isTruncated(lossCount, followedCount);
   }
 
-  /** Whether a group of version 0.5.0, which has no list, was accepted since the last night. */
-  function isAskedFor(kind: AlarmKind): boolean {
-    const lastSize = past.nights.findLast(({ state }) => state === "taken")?.startSize ?? 0;
-    return alarms.some(
-      ({ count, hasMembers, state, decidedSize = 0, ...alarm }) =>
-        count !== undefined && !hasMembers && alarm.kind === kind && state === "accepted" && decidedSize > lastSize,
-    );
-  }
-
   /** The rows that differ alike get a group of their own, so that no other difference passes with them. */
   async function raiseNew(facts: GroupFacts): Promise<void> {
     const list = listNameOf(facts);
@@ -197,7 +189,8 @@ export function createAlarmRaiser(context: NightContext, deps: AlarmDeps): Alarm
         listNew().filter((row) => findPattern(row) === pattern),
       );
     const listOthers = () => listNew().filter((row) => !patterns.includes(findPattern(row) ?? ""));
-    if (isAskedFor(facts.kind)) for (const row of listOthers()) scratch.push(`uncovered ${facts.kind}`, row);
+    if (areSingleAlarmsRequested(past, facts.kind))
+      for (const row of listOthers()) scratch.push(`uncovered ${facts.kind}`, row);
     else if (areTooMany(listOthers())) await raiseGroup(facts, listOthers);
     else await raiseEach(facts.kind, [...listOthers()]);
   }

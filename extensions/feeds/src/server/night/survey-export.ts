@@ -24,7 +24,7 @@ import { type ExportTables, findTables, lacksNames, listFiles, mayHide } from ".
 export interface SurveyRequest {
   /** The tables of a dated set. If it is empty, the night only looks for late files. Default: all. */
   readonly tablePaths?: readonly string[] | undefined;
-  /** An earlier version has taken these tables, merged with others. So only missing and `unmerged` records count. */
+  /** A night has taken these tables, merged with others. So only missing and `unmerged` records count. */
   readonly addsOnly?: boolean | undefined;
   /** With `addsOnly`: the numbers that were refused then, so that these tables still have their news. */
   readonly unmerged: ReadonlySet<string>;

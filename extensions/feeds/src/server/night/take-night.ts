@@ -16,8 +16,7 @@ import { type DifferingRow, isTooMany } from "./classify-difference.ts";
 import { findGoneDifferences, listKnownAlarms, shortenGroups } from "./earlier-alarms.ts";
 import { endNight, type IncompleteExport } from "./end-night.ts";
 import { loadCache, saveCache } from "./fingerprint-cache.ts";
-import { findFormerReadings } from "./former-readings.ts";
-import { addUnlistedVanished, followFound, saveFound } from "./found-records.ts";
+import { followFound, saveFound } from "./found-records.ts";
 import { findGroupId, loadKnownMembers } from "./group-lists.ts";
 import { completeRecords, type LateResult } from "./late-files.ts";
 import type { Candidate, NightContext } from "./night-context.ts";
@@ -27,6 +26,8 @@ import { createNightTally } from "./night-tally.ts";
 import { isOlderExport, isSameExport } from "./older-export.ts";
 import { createAlarmRaiser } from "./raise-alarms.ts";
 import { type Survey, type SurveyRequest, surveyExport } from "./survey-export.ts";
+import { findFormerReadings } from "./upgrade/former-readings.ts";
+import { addUnlistedVanished } from "./upgrade/unlisted-vanished.ts";
 
 export interface NightDeps
   extends Omit<NightContext, "scratch" | "tally" | "refusals" | "hashText">,

@@ -193,7 +193,7 @@ export const alarmSchema = defineResource("FeedAlarm", "A difference that a pers
     ),
   ),
   reviewCount: Type.Optional(
-    count("With `count`: how many of those records it keeps under review now. Absent for an alarm of version 0.5.0"),
+    count("With `count`: how many of those records it keeps under review now. Absent if the alarm has no list of them"),
   ),
   isLoss: optionalFlag("The export merely lacks a row, an image or values"),
   isRestored: optionalFlag(

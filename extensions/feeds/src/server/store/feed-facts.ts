@@ -7,6 +7,7 @@ import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";
 import { type FeedStore, listSampleIds, recordKeyOf } from "./feed-store.ts";
 import { putsUnderReview, readMembers } from "./group-members.ts";
+import { findRecordKey } from "./record-key.ts";
 
 type RecordTest = (number: string) => boolean;
 type FactStore = Pick<
@@ -39,12 +40,12 @@ async function readOpenAlarms(store: FactStore, feed: string, past: FeedPast): P
   );
   if (alarms.length === 0) return (number) => members.has(number);
   const hashText = await store.loadHasher();
-  const keys = new Set(alarms.flatMap(({ recordKey }) => recordKey ?? []));
-  for (const { id } of alarms.filter(({ recordKey }) => recordKey === undefined)) {
-    const number = (await store.readAlarmDetails(id))?.number;
+  const keys = new Set<string>();
+  for (const alarm of alarms) {
+    const key = await findRecordKey(store, feed, alarm);
     // The alarm may be any record's, and deleting its details must not publish that record again.
-    if (number === undefined) return () => true;
-    keys.add(recordKeyOf(hashText, feed, number));
+    if (key === undefined) return () => true;
+    keys.add(key);
   }
   return (number) => members.has(number) || keys.has(recordKeyOf(hashText, feed, number));
 }

@@ -18,6 +18,3 @@ export async function readFeedPast(
   const goneIds = new Set(isGoneById.keys().filter((id) => isGoneById.get(id)));
   return { nights, alarms: await store.listAlarms(feed), goneIds };
 }
-
-/** Whether the export merely lacked something. Version 0.5.0 noted that only by the kind. */
-export const isAboutLoss = ({ isLoss, kind }: StoredAlarm): boolean => isLoss ?? kind === "vanished";

@@ -16,6 +16,7 @@ import { decrypt, encrypt } from "@attestry/platform/internal/keys";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import type { ItemToWrite } from "../model/feed-target.ts";
 import { alarmRows, detailRows, feedRows, nightRows } from "./feed-collections.ts";
+import { upgradeAlarm, upgradeNight } from "./upgrade-summaries.ts";
 
 export interface StoredFeed {
   readonly name: string;
@@ -69,13 +70,13 @@ export interface StoredNight extends FeedNight {
   readonly tablesDigest?: string | undefined;
   /** When its newest table was written, in milliseconds of Unix time. */
   readonly writtenAtMs?: number | undefined;
-  /** When its oldest required table was written. Nights up to version 0.6.0 have only `exportedAt`. */
-  readonly completeAt?: string | undefined;
+  /** When its oldest required table was written. */
+  readonly completeAt: string;
   /** The key of its dated set of tables. */
   readonly set?: string | undefined;
   /** Its own folder or its date, by which it is known when the office writes it again. */
   readonly place?: string | undefined;
-  /** What was open after it, less what was dismissed before the next night. Version 0.5.0 wrote none. */
+  /** What was open after it, less what was dismissed before the next night. Without it, the night's refused lines are open. */
   readonly refusals?: RefusalSummary | undefined;
   /** The hash of the cache that it has left. */
   readonly cache?: string;
@@ -95,13 +96,15 @@ export interface StoredAlarm
   extends Pick<FeedAlarm, "id" | "kind" | "state" | "night" | "raisedAt" | "count" | "decided"> {
   /** A keyed hash of the difference, by which it is known when it returns. */
   readonly difference: string;
-  /** From `recordKeyOf`. An alarm of version 0.5.0 has its record only in its details. */
+  /** From `recordKeyOf`. An alarm may lack it: see `findRecordKey`. */
   readonly recordKey?: string;
   /** The export merely lacks something, as a truncated one would. */
-  readonly isLoss?: boolean;
+  readonly isLoss: boolean;
+  /** `isLoss` follows from the alarm's kind alone, so the row may have been marked as deleted instead. */
+  readonly isLossGuessed?: true;
   /** It was rejected because it could not be accepted, so its record's image waits for a clerk. */
   readonly withholdsImage?: boolean;
-  /** It is a group with a list of its members. Those of version 0.5.0 have none. */
+  /** It is a group with a list of its members. A group may lack one: see `isListlessGroup`. */
   readonly hasMembers?: boolean;
   /** For a group: the office may have deleted, blacked out, hidden or ended what its members have. */
   readonly isWithdrawal?: boolean;
@@ -280,7 +283,9 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
         : perform(principal, action ?? "feed-proposed", { feed: name, definition }, prepare);
     },
     listNights: async (feed) =>
-      parseSummaries<StoredNight>(await nights.listLogged(), feed).sort((a, b) => a.startSize - b.startSize),
+      parseSummaries<StoredNight>(await nights.listLogged(), feed)
+        .map(upgradeNight)
+        .sort((a, b) => a.startSize - b.startSize),
     checkNight: async (id) => void (await nights.read({ id })),
     async putNight(feed, night, lines) {
       const { id, state, counts } = night;
@@ -313,7 +318,9 @@ export function createFeedStore({ access, deriveSecret, readLogSize }: FeedStore
       )?.entryIndex;
     },
     listAlarms: async (feed) =>
-      parseSummaries<StoredAlarm>(await alarms.listLogged(), feed).sort((a, b) => a.raisedSize - b.raisedSize),
+      parseSummaries<StoredAlarm>(await alarms.listLogged(), feed)
+        .map(upgradeAlarm)
+        .sort((a, b) => a.raisedSize - b.raisedSize),
     countAlarmChanges: async () => (await alarms.countChanges()) + (await nights.countChanges()),
     checkAlarm: async (id) => void (await alarms.read({ id })),
     putAlarm(feed, alarm, principal = feedPrincipal) {

@@ -13,7 +13,7 @@ export const memberListOf = (alarm: string, night = ""): string => `members ${al
 const findShorteningNight = ({ id }: StoredAlarm, { nights }: Nights): StoredNight | undefined =>
   nights.findLast(({ memberCounts }) => memberCounts?.[id] !== undefined);
 
-/** How many records the list has now. A single alarm has no list, nor has a group of version 0.5.0. */
+/** How many records the list has now. Zero for an alarm without a list. */
 export function countMembers(group: StoredAlarm, past: Nights): number {
   if (!group.hasMembers) return 0;
   return findShorteningNight(group, past)?.memberCounts?.[group.id] ?? group.count ?? 0;

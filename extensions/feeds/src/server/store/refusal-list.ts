@@ -45,7 +45,7 @@ export const isUnread = ({ problem }: RefusalEntry): boolean => unreadCodes.some
 export const entryIdOf = (hashText: (text: string) => string, ...key: unknown[]): string =>
   hashText(JSON.stringify(["refusal", ...key])).slice(0, 32);
 
-/** The night whose row says what is open. After an upgrade from version 0.5.0, that is the last one that has ended. */
+/** The night whose row says what is open. If no night has `refusals`, that is the last one that has ended. */
 export function findRefusalNight(nights: readonly StoredNight[]): StoredNight | undefined {
   const sizeOf = ({ refusals }: StoredNight): number => refusals?.logSize ?? -1;
   return nights

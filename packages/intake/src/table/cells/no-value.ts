@@ -35,8 +35,8 @@ export type CellUse = "name" | "text" | "code";
 
 /**
  * Returns a function that says whether a cell of this column is empty. The mapping's list for the column decides.
- * Without one, a text is empty only if databases write it. A mapping without any lists may be from version 0.5.0, so it
- * keeps its placeholders, except those that may be a part of a name.
+ * Without one, a text is empty only if databases write it. In a mapping without any lists, every placeholder is
+ * empty, except those that may be a part of a name.
  */
 export function createEmptyTest(
   empty: EmptyTexts | undefined,

@@ -3,9 +3,9 @@
  * record gets the word back as a correction, or else stays as it is.
  */
 import { isOwnNameField } from "@attestry/intake/feed";
-import type { Comparison, FeedTarget } from "../model/feed-target.ts";
-import type { StoredNight } from "../store/feed-store.ts";
-import type { Candidate } from "./night-context.ts";
+import type { Comparison, FeedTarget } from "../../model/feed-target.ts";
+import type { StoredNight } from "../../store/feed-store.ts";
+import type { Candidate } from "../night-context.ts";
 
 export interface ComparedRow {
   readonly candidate: Candidate;
