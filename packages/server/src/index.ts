@@ -70,4 +70,4 @@ export { type AuditDataOptions, auditData, type DataAuditSummary, runDataAudit }
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
 export { parseRegisters, parseTimeZone } from "./app/office.ts";
 export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
-export { openNotary as createNotary } from "./app/upgrade/open-notary.ts";
+export { openNotary as createNotary } from "./app/open-notary.ts";

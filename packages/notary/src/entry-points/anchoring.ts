@@ -16,12 +16,11 @@ export { type FabricLedgerSettings, fabricLedger } from "../notary/anchoring/fab
 export type { LedgerConfig, OpenLedger, RegisterHost, Schedule } from "../notary/anchoring/ledger-config.ts";
 export { defaultSchedule } from "../notary/anchoring/ledger-settings.ts";
 export { describeSource, type LedgerStatus } from "../notary/anchoring/ledger-worker.ts";
-export { type AnchorUpgrade, type AnchorUpgradeDeps, openAnchorFile } from "../notary/anchoring/open-anchor-store.ts";
 export {
   configurePublicAuthority,
   listPublicAuthorities,
   type PublicAuthority,
 } from "../notary/anchoring/public-authorities.ts";
-export { createSqlAnchorStore, overwriteAnchor } from "../notary/anchoring/sql-anchor-store.ts";
 export { type TimeStampAuthoritySettings, timeStampAuthority } from "../notary/anchoring/time-stamps.ts";
 export type { RegisterContracts } from "../notary/anchoring/trust-sources.ts";
+export { hasUnsealedAnchors } from "../notary/anchoring/upgrade-anchors.ts";

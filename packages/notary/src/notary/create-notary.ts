@@ -35,7 +35,6 @@ import { createStatusProofs } from "../log/status/status-proofs.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
-import type { AnchorUpgrade } from "./anchoring/open-anchor-store.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
 import { createBatchSource } from "./entry-summaries.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
@@ -65,17 +64,16 @@ import { createVersionChecks } from "./version-check.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
- * @param upgrade needed for a folder that an earlier version may have written; `app/upgrade/open-notary.ts` supplies it
  * @throws CONFLICT_LOCKED, CONFLICT_EXISTS (other origin), FATAL_CORRUPT, FATAL_VERSION, FATAL_CLOCK, VERIFY_SIGNATURE
  *   (other keys), USAGE (origin), USAGE_PASSPHRASE, USAGE_FILE, UNAVAILABLE_STORAGE
  */
-export async function createNotary(options: NotaryOptions, upgrade?: AnchorUpgrade): Promise<Notary> {
+export async function createNotary(options: NotaryOptions): Promise<Notary> {
   if (options.origin !== undefined) checkOrigin(options.origin); // checked before a log with this origin is created
   const folder = createDataFolder(options.data);
   warnOfNetworkShare(folder.folder, options.logger);
   await using resources = new AsyncDisposableStack();
   const log = resources.adopt(await openLog(folder, options), (openedLog) => openedLog.close());
-  return await assembleNotary(folder, log, options, upgrade, resources);
+  return await assembleNotary(folder, log, options, resources);
 }
 
 /**
@@ -86,7 +84,6 @@ async function assembleNotary(
   folder: DataFolder,
   { storage, store, signer, issuerStore }: OpenedLog,
   options: NotaryOptions,
-  upgrade: AnchorUpgrade | undefined,
   resources: AsyncDisposableStack,
 ): Promise<Notary> {
   const {
@@ -152,7 +149,6 @@ async function assembleNotary(
     peers,
     gate,
     isolation,
-    upgrade,
     origin: signer.origin,
     ledgers: options.anchoring ?? [],
     runBy,

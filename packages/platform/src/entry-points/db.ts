@@ -39,4 +39,5 @@ export { checkPages } from "../db/sqlite/check-pages.ts";
 export { lockFolder, toStorageError, withStorageErrors } from "../db/sqlite/folder-lock-and-errors.ts";
 export { openPageTracker, type PageTracker } from "../db/sqlite/page-tracker.ts";
 export { emptyWalOnThread } from "../db/sqlite/start-bulk-thread.ts";
+export { currentStorage, hasSchemaFile, removeSchemaFile } from "../db/schema-files.ts";
 export { createStorage, openSharedDatabase, openStorage, type Storage } from "../db/storage.ts";

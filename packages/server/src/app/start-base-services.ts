@@ -21,7 +21,7 @@ import { prepareSharedKeys, type SharedKeys } from "./keys/shared/shared-keys.ts
 import { parseTimeZone } from "./office.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
-import { openNotary } from "./upgrade/open-notary.ts";
+import { openNotary } from "./open-notary.ts";
 import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface BaseServices {

@@ -7,14 +7,13 @@ import { type IsAnchorSealed, sealAnchor } from "./anchor-seals.ts";
 import { type AnchorTables, anchorsSchema } from "./anchors-schema.ts";
 import { checkStoredProof } from "./check-stored-proof.ts";
 import { toAnchorRecord } from "./sql-anchor-store.ts";
+import { getSealRequirements } from "./upgrade-anchors.ts";
 
 type AnchorRow = AnchorTables["anchor"];
 
 export interface AnchorSources extends CollectionSources {
   readonly log: Pick<LogStore, "origin" | "readHeadOf">;
   readonly isAnchorSealed: IsAnchorSealed;
-  /** Whether the stored anchors, and the backup's, must have seals. */
-  getSealRequirements(sources: AnchorSources): Promise<{ readonly forStored: boolean; readonly forBackup: boolean }>;
   /** The log's ES256 key, with which the repair seals what it takes from a backup without seals. */
   readonly signer?: Signer;
 }
@@ -36,7 +35,7 @@ export const anchorCollection: Collection<AnchorRow, AnchorSources> = {
 
   async getExpectation({ origin = "" }, { stored, backup }, sources) {
     const { log, signer } = sources;
-    const sealRequirements = await sources.getSealRequirements(sources);
+    const sealRequirements = await getSealRequirements(sources);
     const location = origin === log.origin ? {} : { origin };
     const finding = stored && (await findAnchorFault(stored, sealRequirements.forStored, sources));
     // A valid anchor of a tree that the log lacks is not removed: it is evidence that the log lost entries.

@@ -21,7 +21,7 @@ import {
   type LedgerWorker,
   type LedgerWorkerOptions,
 } from "./ledger-worker.ts";
-import { type AnchorStoreOptions, type AnchorUpgrade, openAnchorStore } from "./open-anchor-store.ts";
+import { type AnchorStoreOptions, openAnchorStore } from "./open-anchor-store.ts";
 import {
   createInheritedAnchorReader,
   createStoredAnchors,
@@ -34,13 +34,13 @@ import {
   type TrustSourceOptions,
   withRegisterContracts,
 } from "./trust-sources.ts";
+import { removeCopiedAnchorFile, upgradeAnchors } from "./upgrade-anchors.ts";
 
 export interface AnchoringOptions
   extends AnchorStoreOptions,
     TrustSourceOptions,
     Omit<LedgerWorkerOptions, "config" | "store" | "isOpen" | "signal"> {
   readonly ledgers: readonly LedgerConfig[];
-  readonly upgrade: AnchorUpgrade | undefined;
   /** Called for damaged anchors. */
   readonly mismatches?: MismatchTracker;
 }
@@ -93,7 +93,7 @@ export async function createAnchoring(options: AnchoringOptions): Promise<Anchor
     const isSealed = createAnchorSealCheck(signer.publicKey, options.keyChanges);
     const withSeals = (rawStore: AnchorStore): AnchorStore =>
       createSealedAnchorStore(rawStore, signer, isSealed, (record) => options.mismatches?.report(toAnchorItem(record)));
-    await options.upgrade?.begin({
+    await upgradeAnchors({
       ...options,
       isSealed,
       compareWithLog: (file) => checkSentHeads(withSeals(file), options),
@@ -195,8 +195,7 @@ function createAnchoringFromStore(
   /** The folder keeps its `anchors.db` until the ledgers' answers show that the database is not an older copy. */
   async function finishUpgrade(): Promise<void> {
     if (signal.aborted || !options.gate.mayRun({ completeLog: true })) return;
-    await options.upgrade
-      ?.finish(options.storage, options.readHead().size)
+    await removeCopiedAnchorFile(options, options.readHead().size)
       .catch((err: unknown) => logger.error({ err }, "anchors.db stays in the data folder until the next start"));
   }
 

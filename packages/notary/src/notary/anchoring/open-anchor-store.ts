@@ -4,7 +4,6 @@ import { type AnchorRecord, type AnchorStore, openSqliteAnchorStore } from "@att
 import type { Storage } from "@attestry/platform/internal/db";
 import { openTables } from "@attestry/platform/internal/sql";
 import { syncHighWaterMark } from "../../log/store/high-water.ts";
-import type { IsAnchorSealed } from "./anchor-seals.ts";
 import { anchorsSchema, migrateAnchors } from "./anchors-schema.ts";
 import { createSqlAnchorStore } from "./sql-anchor-store.ts";
 
@@ -17,20 +16,6 @@ export interface AnchorStoreOptions {
   readonly signer: Signer;
   /** Whether the log's keys signed a head of that size and root hash. */
   hasHead(head: Pick<AnchorRecord, "size" | "rootHash">): Promise<boolean>;
-}
-
-export interface AnchorUpgradeDeps extends AnchorStoreOptions {
-  readonly isSealed: IsAnchorSealed;
-  /** Compares the anchors of a file with the log. */
-  compareWithLog(file: AnchorStore): Promise<unknown>;
-}
-
-/** Brings the anchors of earlier versions into today's form. Both steps are safe to repeat. */
-export interface AnchorUpgrade {
-  /** Runs before the store is opened. @throws as `openTables` */
-  begin(deps: AnchorUpgradeDeps): Promise<void>;
-  /** Runs once the ledgers have shown that the log, of this size, is no older copy. @throws UNAVAILABLE_STORAGE */
-  finish(storage: Storage, size: number): Promise<void>;
 }
 
 /** @throws as `openTables` */

@@ -11,10 +11,8 @@ import {
 } from "@attestry/notary/internal/collections";
 import { type LogStore, openLogKeys, readLogPublicKeys } from "@attestry/notary/internal/log";
 import type { NotaryState } from "@attestry/notary/internal/map";
-import type { RepairOutcome, Storage } from "@attestry/platform/internal/db";
+import { currentStorage, hasSchemaFile, type RepairOutcome, type Storage } from "@attestry/platform/internal/db";
 import { createSealCheck } from "@attestry/platform/internal/keys";
-import { getSealRequirements } from "../upgrade/anchors-upgrade.ts";
-import { currentStorage, hasSchemaFile } from "../upgrade/legacy-files.ts";
 
 /** The number of final anchors or time stamps for each ledger or authority; undefined when they cannot be read. */
 export type AnchorCounts = ReadonlyMap<string, number> | undefined;
@@ -25,7 +23,6 @@ async function createSources(resources: AsyncDisposableStack, storage: Storage, 
   return {
     log,
     tablesOf,
-    getSealRequirements,
     hasValidSeal: createSealCheck([]),
     isAnchorSealed: createAnchorSealCheck(es256, keyChanges),
   };

@@ -12,7 +12,7 @@ import { createSealCheck } from "@attestry/platform/internal/keys";
 import { readVaultConfig } from "@attestry/vault/internal/vault";
 import { auditedCollections } from "../audited-collections.ts";
 import { describeUnproved, mayBeUnrecorded } from "../upgrade/access-audit.ts";
-import { currentStorage } from "../upgrade/legacy-files.ts";
+import { currentStorage } from "@attestry/platform/internal/db";
 import { checkClasses } from "./check-classes.ts";
 
 export interface SettingsAuditOptions

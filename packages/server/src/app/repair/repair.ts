@@ -29,7 +29,7 @@ import { maxListedFindings, repairedNoteName } from "../audit/audit-report.ts";
 import { acquireFolderLock } from "../backup/folder-lock.ts";
 import { createKeyExchange } from "../keys/shared/key-exchange.ts";
 import { removeMovedAccess } from "../upgrade/access-upgrade.ts";
-import { openNotary } from "../upgrade/open-notary.ts";
+import { openNotary } from "../open-notary.ts";
 import { type BackupCopy, type BackupCopyLocation, restoreBackupCopy } from "./backup-copy.ts";
 import { logWriteOff } from "./log-write-off.ts";
 import { removeOrphanedContent } from "./remove-orphaned-content.ts";

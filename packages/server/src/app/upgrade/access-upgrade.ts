@@ -35,7 +35,7 @@ import { addMissingRows, createStorage, type Sql, type Storage } from "@attestry
 import { createSealCheck } from "@attestry/platform/internal/keys";
 import { openTables } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import { hasSchemaFile, removeSchemaFile } from "./legacy-files.ts";
+import { hasSchemaFile, removeSchemaFile } from "@attestry/platform/internal/db";
 
 const hasAccessToMove = (storage: Storage): boolean => storage.isShared && hasSchemaFile(storage, accessSchema);
 

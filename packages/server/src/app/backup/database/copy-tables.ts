@@ -23,7 +23,7 @@ import {
   versionsTable,
 } from "@attestry/platform/internal/sql";
 import { sharedSchemas } from "../../all-schemas.ts";
-import { hasUnsealedAnchors } from "../../upgrade/anchors-upgrade.ts";
+import { hasUnsealedAnchors } from "@attestry/notary/internal/anchoring";
 import { type CopySession, openCopySession } from "./copy-session.ts";
 import { buildInsert, buildPageQuery, maxRowsPerStatement, quoteNames } from "./copy-statements.ts";
 import { listTableMappings, sharedFileSchemas, type TableMapping, unknownTableError } from "./table-mappings.ts";

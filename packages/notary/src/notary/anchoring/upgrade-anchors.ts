@@ -5,46 +5,51 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import type { AnchorRecord, AnchorStore } from "@attestry/ledger";
-import {
-  type AnchorSources,
-  type AnchorTables,
-  type AnchorUpgrade,
-  type AnchorUpgradeDeps,
-  anchorsSchema,
-  createSqlAnchorStore,
-  type IsAnchorSealed,
-  listAnchors,
-  openAnchorFile,
-  overwriteAnchor,
-  sealAnchor,
-} from "@attestry/notary/internal/anchoring";
-import { memoizeBySources } from "@attestry/notary/internal/collections";
-import { syncHighWaterMark } from "@attestry/notary/internal/log";
-import type { Tables } from "@attestry/platform/internal/db";
+import { removeSchemaFile, type Tables } from "@attestry/platform/internal/db";
 import { openTables } from "@attestry/platform/internal/sql";
 import { openReadOnly } from "@attestry/platform/internal/sqlite";
-import { hasSchemaFile, removeSchemaFile } from "./legacy-files.ts";
+import type { CollectionSources } from "../../log/state/collection.ts";
+import { memoizeBySources } from "../../log/state/collection.ts";
+import { syncHighWaterMark } from "../../log/store/high-water.ts";
+import type { LogStore } from "../../log/store/log-store.ts";
+import { type IsAnchorSealed, listAnchors, sealAnchor } from "./anchor-seals.ts";
+import { type AnchorTables, anchorsSchema } from "./anchors-schema.ts";
+import { type AnchorStoreOptions, openAnchorFile } from "./open-anchor-store.ts";
+import { createSqlAnchorStore, overwriteAnchor } from "./sql-anchor-store.ts";
 
-export const anchorUpgrade: AnchorUpgrade = {
-  async begin(deps) {
-    const { storage, folder, isSealed } = deps;
-    if (storage.isShared ? !hasSchemaFile(storage, anchorsSchema) : !existsSync(join(folder, "anchors.db"))) return;
-    await using resources = new AsyncDisposableStack();
-    const tables =
-      storage.isShared && resources.adopt(await openTables(storage, anchorsSchema), (resource) => resource.close());
-    const fileStore = resources.adopt(await openAnchorFile(folder), (resource) => resource.close());
-    await sealLegacyAnchors(fileStore, deps);
-    if (tables === false) return;
-    await deps.compareWithLog(fileStore); // the file is read, since the database could hide the copied rows
-    for (const origin of readOrigins(folder)) await copyAnchors(fileStore, origin, tables, isSealed);
-  },
+interface AnchorUpgradeDeps extends AnchorStoreOptions {
+  readonly isSealed: IsAnchorSealed;
+  /** Compares the anchors of a file with the log. */
+  compareWithLog(file: AnchorStore): Promise<unknown>;
+}
 
-  async finish(storage, size) {
-    if (!storage.isShared || !hasSchemaFile(storage, anchorsSchema)) return;
-    await syncHighWaterMark(storage.folder.folder, size);
-    removeSchemaFile(storage, anchorsSchema);
-  },
-};
+const hasAnchorFile = (folder: string): boolean => existsSync(join(folder, "anchors.db"));
+
+/** Call it before the store is opened. Safe to repeat. @throws as `openTables` */
+export async function upgradeAnchors(deps: AnchorUpgradeDeps): Promise<void> {
+  const { storage, folder, isSealed } = deps;
+  if (!hasAnchorFile(folder)) return;
+
+  await using resources = new AsyncDisposableStack();
+  const tables =
+    storage.isShared && resources.adopt(await openTables(storage, anchorsSchema), (resource) => resource.close());
+  const fileStore = resources.adopt(await openAnchorFile(folder), (resource) => resource.close());
+  await sealLegacyAnchors(fileStore, deps);
+  if (tables === false) return;
+
+  await deps.compareWithLog(fileStore); // the file is read, since the database could hide the copied rows
+  for (const origin of readOrigins(folder)) await copyAnchors(fileStore, origin, tables, isSealed);
+}
+
+/**
+ * Call it once the ledgers have shown that the log, of this size, is no older copy. Safe to repeat.
+ * @throws UNAVAILABLE_STORAGE
+ */
+export async function removeCopiedAnchorFile({ storage, folder }: AnchorStoreOptions, size: number): Promise<void> {
+  if (!storage.isShared || !hasAnchorFile(folder)) return;
+  await syncHighWaterMark(storage.folder.folder, size);
+  removeSchemaFile(storage, anchorsSchema);
+}
 
 /** Seals the anchors if none has a seal, in one transaction. An unfinished one is sealed only if this log signed its head. */
 async function sealLegacyAnchors(
@@ -104,9 +109,19 @@ function readOrigins(folder: string): string[] {
   return rows.map(({ origin }) => String(origin));
 }
 
+interface SealSources extends CollectionSources {
+  readonly log: Pick<LogStore, "origin">;
+}
+
+/** Whether the stored anchors, and the backup's, must have seals. */
+interface SealRequirements {
+  readonly forStored: boolean;
+  readonly forBackup: boolean;
+}
+
 /** For the audit and the repair. A file in which no anchor has a seal is an earlier version's. */
-export const getSealRequirements: AnchorSources["getSealRequirements"] = memoizeBySources(
-  async ({ tablesOf, backupTablesOf, log }: AnchorSources) => {
+export const getSealRequirements: (sources: SealSources) => Promise<SealRequirements> = memoizeBySources(
+  async ({ tablesOf, backupTablesOf, log }: SealSources) => {
     async function isSealedIn(anchorTables: Tables<AnchorTables> | undefined): Promise<boolean> {
       if (anchorTables?.dialect.name !== "sqlite") return anchorTables !== undefined;
       const query = anchorTables.db.selectFrom("anchor").select("size").where("origin", "=", log.origin);
