@@ -69,5 +69,5 @@ export { type AppOptions, createApp } from "./app/app.ts";
 export { type AuditDataOptions, auditData, type DataAuditSummary, runDataAudit } from "./app/audit/audit-data.ts";
 export type { NetworkAdvice, NetworkNode, NetworkRequest, Networks } from "./app/networks.ts";
 export { parseRegisters, parseTimeZone } from "./app/office.ts";
-export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";
 export { openNotary as createNotary } from "./app/open-notary.ts";
+export { defaultRateLimits, type RunningServer, type ServerOptions, startServer } from "./app/server.ts";

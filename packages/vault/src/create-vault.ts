@@ -30,19 +30,10 @@ import { guardObjectStore } from "./state/guard-object-store.ts";
 import { createObjectReader } from "./state/object-reader.ts";
 import { createUploadReader } from "./state/upload-reader.ts";
 import { createPaperStore } from "./store-papers.ts";
+import { hasCaseLabels, upgradeCaseLabels } from "./upgrade/case-labels.ts";
 import type { Vault } from "./vault.ts";
 import type { VaultOptions } from "./vault-options.ts";
 import { createUploads } from "./vault-uploads.ts";
-
-/** Everything that handles earlier formats of the vault's data (`app/upgrade/`). */
-export interface VaultUpgrade {
-  /** The objects that `run` has yet to change. @param id only this one */
-  findPending(catalogue: VaultOptions["catalogue"], id?: string): Promise<string[]>;
-  /** Safe to interrupt and to repeat. An object that fails is logged, and keeps waiting. */
-  run(deps: CaseDeps): Promise<void>;
-  /** Gets the vault's components, for an upgrade that must wait until other features are open. */
-  onOpened?(components: VaultComponents): void;
-}
 
 export type VaultComponents = CaseDeps & Pick<CustodyActionDeps, "binding">;
 
@@ -51,9 +42,13 @@ const defaultUploadTtlMs = 7 * 24 * 3_600_000;
 /**
  * Builds the vault from its components and completes what a crash interrupted. The caller opens the components; the
  * vault closes the catalogue and the object store.
+ * @param onOpened gets the vault's components, for work that must wait until other features are open
  * @throws UNAVAILABLE_STORAGE, FATAL_CORRUPT
  */
-export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade): Promise<Vault> {
+export async function createVault(
+  options: VaultOptions,
+  onOpened?: (components: VaultComponents) => void,
+): Promise<Vault> {
   const { catalogue, objects, issuer, saveRecordClass = async () => {} } = options;
   const configuredClasses = new Map(options.recordClasses ?? defaultRecordClasses);
   const recordClasses = (): RecordClasses => new Map([...configuredClasses, ...(options.loggedClasses?.() ?? [])]);
@@ -91,7 +86,7 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const binding = createExhibitBinding({ ...deps, contentReader, sidecarLinks });
   const caseFiles = createCaseFiles({ ...deps, uploads, labels });
   const exhibits = createExhibits({ ...deps, binding, caseFiles, caseMembers });
-  const awaitsUpgrade = async (id?: string) => ((await upgrade?.findPending(catalogue, id)) ?? []).length > 0;
+  const awaitsUpgrade = (id?: string) => hasCaseLabels(catalogue, id);
   const erasureListeners: CustodyActionDeps["erasureListeners"][number][] = [];
   const custody = createCustodyOperations({ ...deps, binding, labels, exhibits, awaitsUpgrade, erasureListeners });
   const custodyActions = createCustodyActions(deps, custody);
@@ -99,8 +94,8 @@ export async function createVault(options: VaultOptions, upgrade?: VaultUpgrade)
   const { finishFiling, ...cases } = createCases(caseDeps);
   const { listFailingDisposals, ...disposal } = createDisposal(caseDeps);
   await eventLogger.recover();
-  upgrade?.onOpened?.({ ...caseDeps, binding });
-  const runUpgrade = async () => upgrade?.run(caseDeps);
+  onOpened?.({ ...caseDeps, binding });
+  const runUpgrade = () => upgradeCaseLabels(caseDeps);
   return {
     upgrade: (await awaitsUpgrade()) ? runUpgrade : undefined,
     recordClasses,

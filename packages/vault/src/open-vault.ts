@@ -13,7 +13,7 @@ import type { Catalogue } from "./catalogue/catalogue.ts";
 import { openCatalogue } from "./catalogue/sql-catalogue.ts";
 import { openConfiguredStore } from "./configured-store.ts";
 import { createRemoteStoreCheck, createVolumeCheck } from "./confirm-store.ts";
-import { createVault, type VaultUpgrade } from "./create-vault.ts";
+import { createVault, type VaultComponents } from "./create-vault.ts";
 import { type KeysLocation, loadVaultKeys } from "./load-vault-keys.ts";
 import type { ObjectStore } from "./objects/object-store.ts";
 import { openObjectStore } from "./objects/open-object-store.ts";
@@ -34,8 +34,8 @@ export interface OpenVaultOptions extends VaultLocation {
   readonly loggedClasses?: () => RecordClasses;
   readonly clock?: (() => number) | undefined;
   readonly logger: Logger;
-  /** Needed unless this version made the vault. */
-  readonly upgrade?: VaultUpgrade;
+  /** As in `createVault`. */
+  readonly onOpened?: (components: VaultComponents) => void;
 }
 
 /**
@@ -49,7 +49,7 @@ export async function openVault({
   loggedClasses = () => new Map(),
   clock,
   logger,
-  upgrade,
+  onOpened,
   ...location
 }: OpenVaultOptions): Promise<Vault> {
   const { peers, gate } = notary;
@@ -103,7 +103,7 @@ export async function openVault({
     ...(peers && { loggedClasses }),
     ...(notary.unconfirmedSeconds && { unconfirmedSeconds: notary.unconfirmedSeconds }),
   };
-  const vault = withStoreCheck(await createVault(options, upgrade), checkStore);
+  const vault = withStoreCheck(await createVault(options, onOpened), checkStore);
   // `vault.json` is kept in step with the log, since a backup of this folder may be restored without a database.
   const savedClasses = new Map(configuredClasses);
   peers?.onHeartbeat(async () => {

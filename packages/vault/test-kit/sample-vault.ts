@@ -12,7 +12,7 @@ import { filesIn } from "../../notary/test-kit/storage.ts";
 import { createIssuer, type Issuer } from "../../server/test-kit/notary.ts";
 import type { Catalogue } from "../src/catalogue/catalogue.ts";
 import { openCatalogue } from "../src/catalogue/sql-catalogue.ts";
-import { createVault, type VaultUpgrade } from "../src/create-vault.ts";
+import { createVault } from "../src/create-vault.ts";
 import { encodeWrapped, type KeyWrapper, parseWrapped } from "../src/keys/key-wrapper.ts";
 import { openFsStore } from "../src/objects/fs-store.ts";
 import type { ObjectStore } from "../src/objects/object-store.ts";
@@ -46,7 +46,6 @@ export interface TestVault extends Vault {
 
 export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "notary" | "issuer">> {
   readonly folder?: string;
-  readonly upgrade?: VaultUpgrade;
   readonly location?: VaultLocation;
   readonly clerk?: Issuer;
   readonly clock?: { now: number };
@@ -81,7 +80,7 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     notary,
     issuer: (options.tellIssuer ?? ((issuer) => issuer))(await loadNotaryIssuer({ notary, path, now })),
   };
-  const vault = await createVault({ ...options, ...parts, logger, clock: read }, options.upgrade);
+  const vault = await createVault({ ...options, ...parts, logger, clock: read });
   let isOpen = true;
   const close = async (): Promise<void> => {
     if (!isOpen) return;

@@ -8,6 +8,7 @@ export {
   replacesTable,
 } from "../db/planted-objects.ts";
 export type { RepairOutcome, SaveEvidence } from "../db/repair-result.ts";
+export { currentStorage, hasSchemaFile, removeSchemaFile } from "../db/schema-files.ts";
 export { lockedReason } from "../db/shared/refusal-error.ts";
 export type { GrantRoles, RightRow, RightSource, RightsSql } from "../db/shared/rights-sql.ts";
 export {
@@ -39,5 +40,4 @@ export { checkPages } from "../db/sqlite/check-pages.ts";
 export { lockFolder, toStorageError, withStorageErrors } from "../db/sqlite/folder-lock-and-errors.ts";
 export { openPageTracker, type PageTracker } from "../db/sqlite/page-tracker.ts";
 export { emptyWalOnThread } from "../db/sqlite/start-bulk-thread.ts";
-export { currentStorage, hasSchemaFile, removeSchemaFile } from "../db/schema-files.ts";
 export { createStorage, openSharedDatabase, openStorage, type Storage } from "../db/storage.ts";

@@ -19,9 +19,9 @@ import { createBackups } from "./backup/backups.ts";
 import { type WriterWatch, watchWriter } from "./backup/writer/writer-watch.ts";
 import { prepareSharedKeys, type SharedKeys } from "./keys/shared/shared-keys.ts";
 import { parseTimeZone } from "./office.ts";
+import { openNotary } from "./open-notary.ts";
 import { cannotSignError, createPdfSigning, type PdfSigning } from "./pdf-signing.ts";
 import type { ServerOptions } from "./server-options.ts";
-import { openNotary } from "./open-notary.ts";
 import { upgradeAuthorityRoot } from "./upgrade/tsa-root.ts";
 
 export interface BaseServices {

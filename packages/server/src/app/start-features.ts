@@ -24,7 +24,6 @@ import type { ServerOptions } from "./server-options.ts";
 import type { BaseServices } from "./start-base-services.ts";
 import type { StartupProgress } from "./startup-progress.ts";
 import { copyAccess, findAccessUpgrade } from "./upgrade/access-upgrade.ts";
-import { vaultUpgrade } from "./upgrade/case-labels.ts";
 import { findOwnersUpgrade, type OwnersUpgrade } from "./upgrade/owners/owners-upgrade.ts";
 import { recoverFirstSignerKey } from "./upgrade/recover-first-signer-key.ts";
 
@@ -110,7 +109,7 @@ export async function startFeatures(
     sharedKeyrings: base.sharedKeys,
     clock,
     logger,
-    upgrade: { ...vaultUpgrade, onOpened: vaultComponents.resolve },
+    onOpened: vaultComponents.resolve,
   });
   cleanup.defer(vault.close);
   const disclosureService = createDisclosureService({

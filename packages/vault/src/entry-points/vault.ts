@@ -1,7 +1,6 @@
 /** Stored files, cases, custody, retention and the vault's settings. */
 
 export type { VaultAuditSummary } from "../audit/audit-vault.ts";
-export type { CaseDeps } from "../case-actions.ts";
 export { checkWereShown } from "../check-were-shown.ts";
 export {
   describeObjectStore,

@@ -195,8 +195,9 @@ function createAnchoringFromStore(
   /** The folder keeps its `anchors.db` until the ledgers' answers show that the database is not an older copy. */
   async function finishUpgrade(): Promise<void> {
     if (signal.aborted || !options.gate.mayRun({ completeLog: true })) return;
-    await removeCopiedAnchorFile(options, options.readHead().size)
-      .catch((err: unknown) => logger.error({ err }, "anchors.db stays in the data folder until the next start"));
+    await removeCopiedAnchorFile(options, options.readHead().size).catch((err: unknown) =>
+      logger.error({ err }, "anchors.db stays in the data folder until the next start"),
+    );
   }
 
   return {

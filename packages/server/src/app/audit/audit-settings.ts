@@ -8,11 +8,11 @@ import { type AccessSources, readRecordedActions, withHistory } from "@attestry/
 import { type AuditFinding, formatNameList } from "@attestry/notary/internal/audit";
 import { auditCollections, createTablesOpener } from "@attestry/notary/internal/collections";
 import { lacksIssuers } from "@attestry/notary/internal/log-store";
+import { currentStorage } from "@attestry/platform/internal/db";
 import { createSealCheck } from "@attestry/platform/internal/keys";
 import { readVaultConfig } from "@attestry/vault/internal/vault";
 import { auditedCollections } from "../audited-collections.ts";
 import { describeUnproved, mayBeUnrecorded } from "../upgrade/access-audit.ts";
-import { currentStorage } from "@attestry/platform/internal/db";
 import { checkClasses } from "./check-classes.ts";
 
 export interface SettingsAuditOptions

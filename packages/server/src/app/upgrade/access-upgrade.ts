@@ -31,11 +31,17 @@ import { isAsExpected } from "@attestry/notary/internal/collections";
 import { syncHighWaterMark } from "@attestry/notary/internal/log";
 import type { NotaryState } from "@attestry/notary/internal/map";
 import type { Notary } from "@attestry/notary/internal/notary";
-import { addMissingRows, createStorage, type Sql, type Storage } from "@attestry/platform/internal/db";
+import {
+  addMissingRows,
+  createStorage,
+  hasSchemaFile,
+  removeSchemaFile,
+  type Sql,
+  type Storage,
+} from "@attestry/platform/internal/db";
 import { createSealCheck } from "@attestry/platform/internal/keys";
 import { openTables } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
-import { hasSchemaFile, removeSchemaFile } from "@attestry/platform/internal/db";
 
 const hasAccessToMove = (storage: Storage): boolean => storage.isShared && hasSchemaFile(storage, accessSchema);
 

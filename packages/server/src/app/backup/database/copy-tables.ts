@@ -3,7 +3,7 @@ import { existsSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync, type SQLInputValue } from "node:sqlite";
 import { AttestryError } from "@attestry/core";
-import { anchorsSchema } from "@attestry/notary/internal/anchoring";
+import { anchorsSchema, hasUnsealedAnchors } from "@attestry/notary/internal/anchoring";
 import { hasLog } from "@attestry/notary/internal/log-store";
 import { dataFolder } from "@attestry/platform/internal/data-folder";
 import {
@@ -23,7 +23,6 @@ import {
   versionsTable,
 } from "@attestry/platform/internal/sql";
 import { sharedSchemas } from "../../all-schemas.ts";
-import { hasUnsealedAnchors } from "@attestry/notary/internal/anchoring";
 import { type CopySession, openCopySession } from "./copy-session.ts";
 import { buildInsert, buildPageQuery, maxRowsPerStatement, quoteNames } from "./copy-statements.ts";
 import { listTableMappings, sharedFileSchemas, type TableMapping, unknownTableError } from "./table-mappings.ts";

@@ -9,21 +9,25 @@
  */
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { caseFilingOrder } from "@attestry/core/internal/orders";
-import type { VaultUpgrade } from "@attestry/vault/internal/start";
-import type { Actor, CaseDeps } from "@attestry/vault/internal/vault";
+import type { CaseDeps } from "../case-actions.ts";
+import type { Catalogue } from "../catalogue/catalogue.ts";
+import type { Actor } from "../vault.ts";
 
 const labelPrefix = "case ";
 const upgradeActor: Actor = { who: "notary (upgrade)", purpose: "filed in this case by an earlier version" };
 
-export const vaultUpgrade: VaultUpgrade = {
-  findPending: (catalogue, id) => catalogue.findLabels(labelPrefix, id),
-  async run(deps) {
-    for (const id of await deps.catalogue.findLabels(labelPrefix))
-      await migrateCaseLabels(deps, id)
-        .catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined)) // the audit names such a label
-        .catch((err: unknown) => deps.logger.error({ err, id }, "an object's case numbers could not be upgraded"));
-  },
-};
+/** Whether `upgradeCaseLabels` has yet to change an object. @param id only this one */
+export async function hasCaseLabels(catalogue: Catalogue, id?: string): Promise<boolean> {
+  return (await catalogue.findLabels(labelPrefix, id)).length > 0;
+}
+
+/** Safe to interrupt and to repeat. An object that fails is logged, and keeps waiting. */
+export async function upgradeCaseLabels(deps: CaseDeps): Promise<void> {
+  for (const id of await deps.catalogue.findLabels(labelPrefix))
+    await migrateCaseLabels(deps, id)
+      .catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_ERASED"), undefined)) // the audit names such a label
+      .catch((err: unknown) => deps.logger.error({ err, id }, "an object's case numbers could not be upgraded"));
+}
 
 async function migrateCaseLabels(deps: CaseDeps, id: string): Promise<void> {
   const { catalogue, reader, lookup, labels, caseFiles, caseMembers, custody } = deps;

@@ -3,9 +3,8 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
-import { encryptLabel } from "../../../../vault/src/format/label-encryption.ts";
-import { access, openTestVault, sampleContent, type TestVault } from "../../../../vault/test-kit/sample-vault.ts";
-import { vaultUpgrade } from "./case-labels.ts";
+import { access, openTestVault, sampleContent, type TestVault } from "../../test-kit/sample-vault.ts";
+import { encryptLabel } from "../format/label-encryption.ts";
 
 const retained = { code: "POLICY_RETAINED" };
 
@@ -17,7 +16,7 @@ async function label({ keys, catalogue }: TestVault, id: string, number: string)
 }
 
 async function labelled(t: TestContext) {
-  const vault = await openTestVault(t, { upgrade: vaultUpgrade });
+  const vault = await openTestVault(t);
   assert.equal(vault.upgrade, undefined);
   const video = await vault.store(sampleContent(50, 1), { subject: "unit-1/A.MP4" });
   const subtitles = await vault.store(sampleContent(50, 2), { subject: "unit-1/A.SRT" });
