@@ -14,7 +14,6 @@ import type { BackupPlan, BackupsState } from "../backup/backups.ts";
 import { type IncrementState, maxLagSeconds } from "../backup/increments/increment-schedule.ts";
 import { isNewLocation, readLocationHealth } from "../backup/known-snapshots.ts";
 import { readOmissions } from "../backup/omissions.ts";
-import type { ServerOptions } from "../server-options.ts";
 import { findLockWarning } from "./codes/backup-lock-codes.ts";
 import { daySeconds, secondsOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
@@ -119,12 +118,14 @@ function isOld({ folder: { folder }, now, running }: BackupSubject, snapshotTime
   return now - snapshotTime > Math.max(daySeconds, intervalSeconds) + 7200;
 }
 
+interface StartOptions {
+  readonly backups?: BackupPlan | undefined;
+  readonly publicUrl?: string | undefined;
+  readonly isDemo?: boolean | undefined;
+}
+
 /** A trial has no backup location, and no HTTPS address that other machines use. */
-export function isInProduction({
-  backups,
-  publicUrl = "",
-  isDemo,
-}: Pick<ServerOptions, "backups" | "publicUrl" | "isDemo">): boolean {
+export function isInProduction({ backups, publicUrl = "", isDemo }: StartOptions): boolean {
   const url = URL.parse(publicUrl);
   const isPublic = url?.protocol === "https:" && !isLoopback(url.hostname.replace(/[[\]]/g, ""));
   return !isDemo && (backups !== undefined || isPublic);
