@@ -1,8 +1,9 @@
 /** A running night's progress: as a line of text, and while a command waits for the night. */
 
-import { formatCount, formatDuration, formatNumber, type Output } from "@attestry/cli/internal/commands";
+import { formatCount, formatNumber, type Output } from "@attestry/cli/internal/commands";
 import type { FeedClient, FeedProgress } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
+import { formatDuration } from "@attestry/core/internal/units";
 
 const pollIntervalMs = 5000;
 const progressLineStart = '{"progress":';

@@ -1,6 +1,6 @@
 /** How far the notary is with a feed's export, and how long the rest may take. */
 import type { FeedProgress } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit, localeOf } from "@attestry/core/internal/format";
 import { useShell } from "@attestry/portal/internal/app";
 import { Progress } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
@@ -14,7 +14,7 @@ interface NightProgressProps {
 function formatEstimate(seconds: number, language: string): string {
   const minutes = Math.max(Math.ceil(seconds / 60), 1);
   const [unit, count] = minutes < 120 ? ["minute", minutes] : ["hour", Math.round(minutes / 60)];
-  return count.toLocaleString(localeOf(language), { style: "unit", unit, unitDisplay: "long" });
+  return formatUnit(count, unit, language);
 }
 
 export function NightProgress({ words, progress }: NightProgressProps): VNode {

@@ -1,7 +1,7 @@
 /** The page `guards`: each guard's last scan, its alarms, and its changes over time. Those with an alarm come first. */
 
 import { createGuardClient, type GuardClient, type GuardState } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit } from "@attestry/core/internal/format";
 import {
   fetchAs,
   hasPermission,
@@ -89,9 +89,7 @@ const units = [
 
 function formatInterval(seconds: number, language: string): string {
   const [unit, secondsPerUnit] = units.find(([, unitSeconds]) => seconds % unitSeconds === 0) ?? units[3];
-  return new Intl.NumberFormat(localeOf(language), { style: "unit", unit, unitDisplay: "long" }).format(
-    seconds / secondsPerUnit,
-  );
+  return formatUnit(seconds / secondsPerUnit, unit, language);
 }
 
 const maxInlineTables = 5;

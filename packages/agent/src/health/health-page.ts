@@ -1,5 +1,8 @@
 /** A recorder's status page for staff on site: whether it is recording, and its backlog. It needs no script. */
-import { formatDuration, type RecorderHealth, type SourceHealth, usualWaitSeconds } from "./recorder-health.ts";
+
+import { escapeMarkup } from "@attestry/core/internal/markup";
+import { formatDuration, formatSize } from "@attestry/core/internal/units";
+import { type RecorderHealth, type SourceHealth, usualWaitSeconds } from "./recorder-health.ts";
 
 const style = `
   body { font: 16px/1.5 system-ui, sans-serif; max-width: 60rem; margin: 2rem auto; padding: 0 1rem; color: #1b1b1b; background: #fff }
@@ -14,7 +17,7 @@ const columns = ["Source", "Last segment", "Segments", "Recorded", "Gaps", "Regi
 const numericColumns: ReadonlySet<string> = new Set(["Segments", "Recorded", "Gaps"]);
 
 export function renderHealthPage({ problems, sources, uploads, disk, clockAhead }: RecorderHealth): string {
-  const awaited = sources.filter(({ input }) => input?.hasArrived === false).map(({ name }) => escapeHtml(name));
+  const awaited = sources.filter(({ input }) => input?.hasArrived === false).map(({ name }) => escapeMarkup(name));
   const quietState =
     awaited.length === 0
       ? '<p class="state">Recording. No action needed.</p>'
@@ -22,21 +25,21 @@ export function renderHealthPage({ problems, sources, uploads, disk, clockAhead 
   const state =
     problems.length === 0
       ? quietState
-      : `<div class="state problem">${problems.map((problem) => `<p>${escapeHtml(problem)}</p>`).join("")}</div>`;
+      : `<div class="state problem">${problems.map((problem) => `<p>${escapeMarkup(problem)}</p>`).join("")}</div>`;
   const detailRows = [
     ...sources.flatMap(({ name, files }) =>
       files === undefined
         ? []
-        : [[`Files of ${escapeHtml(name)}`, `${files.waiting} waiting, ${files.passedOver} passed over`]],
+        : [[`Files of ${escapeMarkup(name)}`, `${files.waiting} waiting, ${files.passedOver} passed over`]],
     ),
     ...sources.flatMap(({ name, errorPages }) =>
-      errorPages ? [[`Error pages from ${escapeHtml(name)}`, errorPages]] : [],
+      errorPages ? [[`Error pages from ${escapeMarkup(name)}`, errorPages]] : [],
     ),
     [
       "Waiting for the vault",
-      uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${formatBytes(uploads.bytes)})`,
+      uploads.recordings === 0 ? "nothing" : `${uploads.recordings} (${formatSize(uploads.bytes)})`,
     ],
-    ["Free disk space", disk ? `${formatBytes(disk.free)} of ${formatBytes(disk.size)}` : "unknown"],
+    ["Free disk space", disk ? `${formatSize(disk.free)} of ${formatSize(disk.size)}` : "unknown"],
     [
       "Clock",
       clockAhead === 0 ? "right" : `${formatDuration(Math.abs(clockAhead))} ${clockAhead > 0 ? "ahead" : "behind"}`,
@@ -66,7 +69,7 @@ function renderRow({ name, lastSegment, segments, bytes, gaps, waiting, waitedFo
     waiting === 0 || waitedFor < usualWaitSeconds
       ? "up to date"
       : `${waiting} pending for ${formatDuration(waitedFor)}`;
-  const values = [escapeHtml(name), last, segments, formatBytes(bytes), gaps, registered];
+  const values = [escapeMarkup(name), last, segments, formatSize(bytes), gaps, registered];
   return `<tr>${columns.map((column, index) => renderCell("td", column, values[index])).join("")}</tr>`;
 }
 
@@ -74,13 +77,4 @@ function renderRow({ name, lastSegment, segments, bytes, gaps, waiting, waitedFo
 function renderCell(tag: "td" | "th", column: (typeof columns)[number], value: string | number | undefined): string {
   const style = numericColumns.has(column) ? ' class="number"' : "";
   return `<${tag}${style} data-name="${column}">${value}</${tag}>`;
-}
-
-function formatBytes(bytes: number): string {
-  const power = Math.min(4, Math.floor(Math.log10(Math.max(1, bytes)) / 3));
-  return `${Number((bytes / 1000 ** power).toPrecision(3))} ${["B", "kB", "MB", "GB", "TB"][power]}`;
-}
-
-function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -76,7 +76,7 @@ const inputCases: Readonly<Record<string, InputCase>> = {
   "a retained message at each connection": {
     source: "messages",
     steps: [retained, 3601, retained],
-    problem: /no new data has arrived for 60 min/,
+    problem: /no new data has arrived for 1 h/,
   },
   "long segments": { paceMs: 60_000, steps: [header, picture, 100] },
   "a topic that never delivers": { source: "messages", steps: [121], problem: /no message has arrived in its first/ },
@@ -84,7 +84,7 @@ const inputCases: Readonly<Record<string, InputCase>> = {
   "a topic that has stopped": {
     source: "messages",
     steps: [message, 3601],
-    problem: /no message has arrived for 60 min/,
+    problem: /no message has arrived for 1 h/,
   },
   "a topic that may pause": { source: "messages", maxSilenceMs: 86_400_000, steps: [7200] },
   "a pipe that ends with the shift": { source: "pipe", steps: [message, 40_000], hasEnded: true },

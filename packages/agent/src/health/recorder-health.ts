@@ -2,6 +2,7 @@
 
 import { statfsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
+import { formatDuration } from "@attestry/core/internal/units";
 import { readFileState } from "@attestry/files/internal/state";
 import type { Device } from "../device.ts";
 import type { UploadQueue } from "../upload/upload-queue.ts";
@@ -188,16 +189,4 @@ function healthOf({ name, trouble, errorPages, files, device, input: inputWatch 
     lastSegment: lastSegment === undefined ? undefined : new Date(lastSegment).toISOString(),
     receiptAfter: sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * 0.99))],
   };
-}
-
-/** Formats a duration for people: "40 s", "12 min", "7 h", "365 days". */
-export function formatDuration(seconds: number): string {
-  const units = [
-    ["s", 1, 120],
-    ["min", 60, 7200],
-    ["h", 3600, 172_800],
-    ["days", 86_400, Number.POSITIVE_INFINITY],
-  ] as const;
-  const [unit, unitSeconds] = units.find(([, , maxSeconds]) => seconds < maxSeconds) ?? units[3];
-  return `${Math.floor(seconds / unitSeconds)} ${unit}`;
 }

@@ -1,5 +1,6 @@
 /** `attestry backup`: adds a snapshot of everything that a notary stores to a folder, to S3 or to Blob Storage. */
 
+import { formatSize } from "@attestry/core/internal/units";
 import { describeRootOwned } from "@attestry/files/internal/owner";
 import type { BackupResult } from "@attestry/server/backup";
 import type { Command } from "commander";
@@ -18,7 +19,7 @@ import { addOptions, type OptionsOf } from "../option-table.ts";
 import { privateUmask, readFolderPassphrase, withPassphrase } from "../serve/serving-options.ts";
 import { databaseUrl, dataFolder, parseWholeNumber } from "../settings/cli-settings.ts";
 import { sanitize } from "../terminal/output.ts";
-import { createProgress, formatNumber, formatSize } from "../terminal/progress.ts";
+import { createProgress, formatNumber } from "../terminal/progress.ts";
 
 const flags = {
   "--to <location>":

@@ -11,6 +11,7 @@ import {
   recordClassName,
   tokenName,
 } from "@attestry/core/client";
+import { formatDuration, formatSize } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
@@ -22,7 +23,6 @@ import { checkFormat, checkText, rethrowRefusalAsUsageError, serverUrl } from ".
 import { parsePastTime, sinceOption } from "../settings/since-option.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
 import { type Output, quotePath, sanitize } from "../terminal/output.ts";
-import { formatDuration } from "../terminal/progress.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;
@@ -204,8 +204,7 @@ function formatMinute(time: string): string {
 }
 
 function formatSilence(seconds: number | undefined): string {
-  if (seconds === undefined) return "any time";
-  return seconds > 86_400 && seconds % 86_400 === 0 ? `${seconds / 86_400} days` : formatDuration(seconds);
+  return seconds === undefined ? "any time" : formatDuration(seconds);
 }
 
 function describeWarnings(device: DeviceState): string[] {
@@ -239,7 +238,7 @@ function describeBacklog(report: DeviceReport, health: DeviceState["health"]): s
   const { waiting, waitedFor, uploads, uploadBytes } = report;
   const isRegistered = waiting === 0 || waitedFor < usualWaitSeconds;
   const pending = isRegistered ? undefined : `${waiting} segments pending for ${formatDuration(waitedFor)}`;
-  const unstored = uploads === 0 ? undefined : `${uploads} recordings to store (${Math.ceil(uploadBytes / 1e6)} MB)`;
+  const unstored = uploads === 0 ? undefined : `${uploads} recordings to store (${formatSize(uploadBytes)})`;
   if (health !== "away" && health !== "silent") return [pending ?? "all registered", unstored ?? "no uploads waiting"];
   // No report has the file that was open when the power was cut, or what is recorded out of reach.
   const known = [pending, unstored].filter((text) => text !== undefined);

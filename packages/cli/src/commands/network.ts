@@ -1,5 +1,6 @@
 /** `attestry network`: a ledger network of several organizations. */
 import { join, resolve } from "node:path";
+import { formatSize } from "@attestry/core/internal/units";
 import type { ChainDescription, NodeStatus, PlanUse } from "@attestry/network";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
@@ -13,7 +14,6 @@ import { addFolderCommand, loadNetworkModule } from "../network/network-command.
 import { addNew } from "../network/new-command.ts";
 import { addOptions, type OptionsOf, required } from "../option-table.ts";
 import { quotePath, sanitize } from "../terminal/output.ts";
-import { formatSize } from "../terminal/progress.ts";
 
 const filesFlags = {
   "--for <target>": required("azure, compose, kubernetes or systemd"),

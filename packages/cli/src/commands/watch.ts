@@ -3,6 +3,7 @@
 import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
 import { checkClock } from "@attestry/core/client";
+import { formatDuration } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type CommandContext, createInterruptSignal, type ExitCode, setAction } from "../command.ts";
 import { withFileErrors } from "../file-errors.ts";
@@ -19,7 +20,7 @@ import { dataFolder, parseWholeNumber, serverUrl } from "../settings/cli-setting
 import { contactNotary } from "../settings/contact-notary.ts";
 import { addIdentityOptions, type IdentityOptions, isIdentityNamed, loadIdentity } from "../settings/identity.ts";
 import { sanitize } from "../terminal/output.ts";
-import { createProgress, formatDuration } from "../terminal/progress.ts";
+import { createProgress } from "../terminal/progress.ts";
 
 const flags = {
   ...serverFlag,

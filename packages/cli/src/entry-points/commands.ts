@@ -21,6 +21,6 @@ export { contactNotary } from "../settings/contact-notary.ts";
 export { addIdentityOptions, type IdentityOptions, loadIdentity } from "../settings/identity.ts";
 export { notaryClientOptions } from "../settings/stale-warning.ts";
 export { type Output, printError, quotePath, sanitize } from "../terminal/output.ts";
-export { formatCount, formatDuration, formatNumber } from "../terminal/progress.ts";
+export { formatCount, formatNumber } from "../terminal/progress.ts";
 export { checkServedProof, reachPinnedLog } from "../trust/served-proof.ts";
 export { connectVault } from "../vault/vault-options.ts";

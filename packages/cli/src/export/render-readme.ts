@@ -1,4 +1,6 @@
 /** The page that explains an export to whoever finds the folder. It runs nothing, and loads nothing. */
+
+import { escapeMarkup } from "@attestry/core/internal/markup";
 import { formatCount } from "../terminal/progress.ts";
 
 export interface ExportStatus {
@@ -15,8 +17,7 @@ export interface ExportStatus {
 export const describeKeptFiles = (count: number): string =>
   `The folder "earlier" has ${formatCount(count, "file")} from an earlier export that the server no longer hands out. It may be the last copy of what the server has lost. It is not checked, and may contain what was sealed or erased since, so publish none of it.`;
 
-const escapeHtml = (text: string): string => text.replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
-const formatTime = (time: string): string => escapeHtml(`${time.slice(0, 16).replace("T", " ")} UTC`);
+const formatTime = (time: string): string => escapeMarkup(`${time.slice(0, 16).replace("T", " ")} UTC`);
 
 const tableDescriptions: Readonly<Record<string, string>> = {
   records: "One row for each record, with its state, what is closed, and its file.",
@@ -40,13 +41,13 @@ function renderStatus(status: ExportStatus | undefined): string {
   if (status === undefined)
     return '<p class="warning">This export is unfinished. Do not rely on it. Run the same <code>attestry export</code> command again.</p>';
   const { summary, problems, problemCount, keptCount } = status;
-  const kept = keptCount === 0 ? "" : `<p class="warning">${escapeHtml(describeKeptFiles(keptCount))}</p>`;
+  const kept = keptCount === 0 ? "" : `<p class="warning">${escapeMarkup(describeKeptFiles(keptCount))}</p>`;
   const contents = `<p>It was made between ${formatTime(summary.startedAt)} and ${formatTime(summary.finishedAt)}. It has
 ${formatCount(summary.records, "record")} with ${formatCount(summary.versions, "version")}, ${formatCount(summary.files, "stored file")} and ${formatCount(summary.cases, "case")}.
 Whatever was recorded, sealed or erased after it began may not show here. Running the command again brings the folder up to date.</p>${kept}`;
   if (problemCount === 0) return `<p><strong>This export is complete.</strong></p>${contents}`;
   return `<p class="warning">This export is NOT complete. It has ${formatCount(problemCount, "problem")}:</p>
-<ul>${problems.map((problem) => `<li>${escapeHtml(problem)}`).join("")}</ul>${contents}`;
+<ul>${problems.map((problem) => `<li>${escapeMarkup(problem)}`).join("")}</ul>${contents}`;
 }
 
 /** @param status undefined while the export is unfinished */
@@ -57,7 +58,7 @@ export function renderReadme(origin: string, status: ExportStatus | undefined): 
   return `<!doctype html>
 <html lang="en"><head><meta charset="utf-8"><meta name="viewport" content="width=device-width">
 <meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>Export of ${escapeHtml(origin)}</title>
+<title>Export of ${escapeMarkup(origin)}</title>
 <style>
 body { max-width: 46rem; margin: 2rem auto; padding: 0 1rem; font: 11pt/1.5 system-ui, sans-serif; overflow-wrap: anywhere }
 table { width: 100%; border-collapse: collapse }
@@ -67,7 +68,7 @@ a { color: #005ea2 }
 .warning { color: #b50909; font-weight: bold }
 </style></head>
 <body><main>
-<h1>Export of ${escapeHtml(origin)}</h1>
+<h1>Export of ${escapeMarkup(origin)}</h1>
 <p>This folder contains an agency's records and stored files, from its Attestry server. You do not need Attestry to read or check it.</p>
 ${renderStatus(status)}
 

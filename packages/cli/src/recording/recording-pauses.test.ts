@@ -20,7 +20,7 @@ function minuteAt(seconds: number, reason: EndReason, { segmentMs = 2000, lostMs
 }
 
 const cases: readonly (readonly [string, Mark[], Mark[], string | undefined, string?])[] = [
-  ["a camera that was off", minuteAt(0, "input"), minuteAt(780, "input"), "12 min 0 s"],
+  ["a camera that was off", minuteAt(0, "input"), minuteAt(780, "input"), "12 min"],
   ["a short outage", minuteAt(0, "input"), minuteAt(64, "input"), "4 s"],
   ["a stream that is back at once", minuteAt(0, "input"), minuteAt(62, "input"), "2 s"],
   ["the time from a restart to the first key frame", minuteAt(0, "interrupted"), minuteAt(61, "input"), "1 s"],

@@ -1,6 +1,6 @@
 /** The pauses between a live source's files. They lie in no file, so no single verdict shows them. */
 import type { Mark } from "@attestry/core";
-import { formatDuration } from "../terminal/progress.ts";
+import { formatDuration } from "@attestry/core/internal/units";
 
 /** Times are milliseconds since 1970, by the device's clock. */
 export interface RecordedSpan {

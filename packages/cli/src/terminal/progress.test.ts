@@ -1,17 +1,17 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { createStabilityTracker } from "../files/stability-tracker.ts";
-import { formatDuration, formatNumber, formatProgressLine, formatSize } from "./progress.ts";
+import { formatNumber, formatProgressLine } from "./progress.ts";
 
 test("the line shows percentage, counts, rate and time left once the total is known", () => {
   const state = { fileCount: 250, byteCount: 500_000_000, totalFiles: 1000, elapsedSeconds: 10 };
   assert.equal(
     formatProgressLine("Notarizing", { ...state, fractionDone: 0.25 }),
-    "Notarizing █████░░░░░░░░░░░░░░░ 25%  250 of 1,000 files, 500.0 MB (25 files/s, 50.0 MB/s), 30 s left",
+    "Notarizing █████░░░░░░░░░░░░░░░ 25%  250 of 1,000 files, 500 MB (25 files/s, 50.0 MB/s), 30 s left",
   );
   assert.equal(
     formatProgressLine("Notarizing", { ...state, totalFiles: 0, fractionDone: undefined }),
-    "Notarizing: 250 files, 500.0 MB (25 files/s, 50.0 MB/s)",
+    "Notarizing: 250 files, 500 MB (25 files/s, 50.0 MB/s)",
   );
   assert.equal(
     formatProgressLine("Auditing", { ...state, byteCount: 0, fractionDone: 0.25 }, "entries"),
@@ -30,26 +30,8 @@ test("the percentage never exceeds 100", () => {
   assert.match(line, /100%.*, 0 s left$/);
 });
 
-test("numbers, sizes and durations are readable", () => {
+test("numbers are grouped in thousands", () => {
   assert.deepEqual([0, 999, 1234567].map(formatNumber), ["0", "999", "1,234,567"]);
-  assert.deepEqual([0, 999, 1500, 2_000_000_000, 5e15].map(formatSize), [
-    "0 B",
-    "999 B",
-    "1.5 kB",
-    "2.0 GB",
-    "5000.0 TB",
-  ]);
-  assert.deepEqual([0.2, 59, 61, 3661].map(formatDuration), ["1 s", "59 s", "1 min 1 s", "1 h 1 min"]);
-});
-
-test("a size or duration that rounds up gets the next unit", () => {
-  assert.deepEqual([999.6, 999_949, 999_999].map(formatSize), ["1.0 kB", "999.9 kB", "1.0 MB"]);
-  assert.deepEqual([59.5, 119.7, 3599.7, 7190].map(formatDuration), [
-    "1 min 0 s",
-    "2 min 0 s",
-    "1 h 0 min",
-    "2 h 0 min",
-  ]);
 });
 
 test("a file counts as complete after it was unchanged for the quiet time", () => {

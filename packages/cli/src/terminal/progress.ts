@@ -2,6 +2,7 @@
 
 import { stat } from "node:fs/promises";
 import { runEvery } from "@attestry/core/internal/every";
+import { formatDuration, formatSize } from "@attestry/core/internal/units";
 import type { Output } from "./output.ts";
 import { isPrompting } from "./prompt-passphrase.ts";
 
@@ -113,23 +114,6 @@ export function formatNumber(value: number): string {
 /** "1 entry", "1,200 entries". */
 export function formatCount(value: number, singular: string, plural = `${singular}s`): string {
   return `${formatNumber(value)} ${value === 1 ? singular : plural}`;
-}
-
-/** Formats a size in powers of 1,000: "1.5 MB". */
-export function formatSize(bytes: number): string {
-  const units = ["B", "kB", "MB", "GB", "TB"];
-  let unitIndex = 0;
-  const rounded = (): string => bytes.toFixed(unitIndex === 0 ? 0 : 1);
-  for (; Number(rounded()) >= 1000 && unitIndex < units.length - 1; unitIndex++) bytes /= 1000;
-  return `${rounded()} ${units[unitIndex]}`;
-}
-
-export function formatDuration(seconds: number): string {
-  const wholeSeconds = seconds < 60 ? Math.ceil(seconds) : Math.round(seconds);
-  if (wholeSeconds < 60) return `${wholeSeconds} s`;
-  if (wholeSeconds < 3600) return `${Math.floor(wholeSeconds / 60)} min ${wholeSeconds % 60} s`;
-  const minutes = Math.round(seconds / 60);
-  return `${Math.floor(minutes / 60)} h ${minutes % 60} min`;
 }
 
 /** Counts `files` and their bytes in the background, and then sets the totals from which the time left is estimated. */

@@ -2,10 +2,11 @@
 
 import { type RecordClass, recordClassName } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
+import { formatDuration } from "@attestry/core/internal/units";
 import type { ExitCode } from "../command.ts";
 import { checkFormat, parseWholeNumber } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { createProgress, formatDuration, formatNumber } from "../terminal/progress.ts";
+import { createProgress, formatNumber } from "../terminal/progress.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
 
 export async function changeClass(options: VaultOptions, name: string, output: Output): Promise<ExitCode> {

@@ -8,12 +8,13 @@ import {
   type VaultClient,
   type VaultObject,
 } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { ExitCode } from "../command.ts";
 import { receiveFile } from "../files/receive-file.ts";
 import { checkFormat, checkText, parseWholeNumber } from "../settings/cli-settings.ts";
 import { resolveObjectRef } from "../settings/object-ref.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { createProgress, formatNumber, formatSize } from "../terminal/progress.ts";
+import { createProgress, formatNumber } from "../terminal/progress.ts";
 import { checkObjectHash } from "./check-object-hash.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
 

@@ -28,6 +28,11 @@ export function formatNumber(value: number, language: string, options?: Intl.Num
   return value.toLocaleString(localeOf(language), options);
 }
 
+/** "3 days", or "3 días". @param unit as ECMA-402 names it, such as "day" */
+export function formatUnit(value: number, unit: string, language: string, options?: Intl.NumberFormatOptions): string {
+  return formatNumber(value, language, { style: "unit", unit, unitDisplay: "long", ...options });
+}
+
 /**
  * "1.23 acres", or "7,100 sq ft" below a quarter of an acre. Registers keep whole square meters, so square feet are
  * rounded to tens.

@@ -71,7 +71,7 @@ function rangeOf(values: readonly number[]): readonly [number, number] {
   return [values.reduce((a, b) => Math.min(a, b)), values.reduce((a, b) => Math.max(a, b))];
 }
 
-/** XML 1.0 §2.2 has no way to write control characters. */
+/** Not `escapeMarkup`: verifiers draw the map again and compare its bytes, so the format fixes these escapes. */
 function escapeXml(text: string): string {
   return text.replaceAll(/[\p{Cc}\ufffe\uffff]/gu, "\ufffd").replaceAll(/[&<>]/g, (sign) => `&#${sign.charCodeAt(0)};`);
 }

@@ -17,7 +17,7 @@ export { formatByteRate, formatCount, formatRate, formatSize } from "../http/for
 export type { HttpContext } from "../http/http-context.ts";
 export { jsonLimits } from "../http/json-limits.ts";
 export { forbidCaching } from "../http/no-store.ts";
-export { escapeHtml, sendPlainPage } from "../http/plain-page.ts";
+export { sendPlainPage } from "../http/plain-page.ts";
 export { scrapiPathPattern, sendProblem, toProblem, toRefusal } from "../http/problem.ts";
 export { createUntrustedFetch, type PostResponse, type PrivateNetworks } from "../http/public-address.ts";
 export { type ByteRange, parseRange } from "../http/range.ts";

@@ -39,15 +39,3 @@ export function sendPlainPage(
     .headers({ ...headers, "content-security-policy": policy + scriptPolicy })
     .send(page);
 }
-
-const entities: Readonly<Record<string, string>> = {
-  "&": "&amp;",
-  "<": "&lt;",
-  ">": "&gt;",
-  '"': "&quot;",
-  "'": "&#39;",
-};
-
-export function escapeHtml(text: string): string {
-  return text.replace(/[&<>"']/g, (character) => entities[character] ?? character);
-}

@@ -1,9 +1,9 @@
 /** Shows the verified file from the user's own device, if the browser can display it without running scripts in it. */
 import { decodeSavedText } from "@attestry/core";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Button } from "./button.tsx";
-import { formatBytes } from "./format-bytes.ts";
 import { Icon } from "./icons.tsx";
 import { useBlobUrl } from "./use-blob-url.ts";
 import type { VerdictWords } from "./verdict-banner.tsx";
@@ -53,7 +53,7 @@ export function Preview({ words, file }: PreviewProps): VNode {
         </p>
       )}
       <figcaption>
-        <strong>{file.name}</strong> ({formatBytes(file.size)})
+        <strong>{file.name}</strong> ({formatSize(file.size)})
       </figcaption>
     </figure>
   );

@@ -1,6 +1,7 @@
 /** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it contains no personal data. */
 
 import type { RegisterNews } from "@attestry/core/client";
+import { escapeMarkup } from "@attestry/core/internal/markup";
 import type { Shown } from "../model/viewer.ts";
 
 export interface AtomFeed {
@@ -30,14 +31,18 @@ export function renderAtomFeed({ title, origin, selfUrl, pageUrl, nextUrl, news,
   const lines = [
     `<?xml version="1.0" encoding="utf-8"?>`,
     `<feed xmlns="http://www.w3.org/2005/Atom">`,
-    `<title>${escapeXml(title)}</title>`,
-    ...(staleReason === undefined ? [] : [`<subtitle>This may be out of date. ${escapeXml(staleReason)}</subtitle>`]),
+    `<title>${escapeMarkup(title)}</title>`,
+    ...(staleReason === undefined
+      ? []
+      : [`<subtitle>This may be out of date. ${escapeMarkup(staleReason)}</subtitle>`]),
     `<id>${toTagUri(origin, new URL(selfUrl).pathname)}</id>`,
     `<updated>${newest?.time ?? "1970-01-01T00:00:00Z"}</updated>`,
-    `<author><name>${escapeXml(origin)}</name></author>`,
-    `<link rel="self" type="application/atom+xml" href="${escapeXml(selfUrl)}"/>`,
-    `<link rel="alternate" type="text/html" href="${escapeXml(pageUrl)}"/>`,
-    ...(nextUrl === undefined ? [] : [`<link rel="next" type="application/atom+xml" href="${escapeXml(nextUrl)}"/>`]),
+    `<author><name>${escapeMarkup(origin)}</name></author>`,
+    `<link rel="self" type="application/atom+xml" href="${escapeMarkup(selfUrl)}"/>`,
+    `<link rel="alternate" type="text/html" href="${escapeMarkup(pageUrl)}"/>`,
+    ...(nextUrl === undefined
+      ? []
+      : [`<link rel="next" type="application/atom+xml" href="${escapeMarkup(nextUrl)}"/>`]),
     ...news.map((item) => renderEntry(origin, item)),
     `</feed>`,
   ];
@@ -55,11 +60,11 @@ function renderEntry(
       : `Application ${application} for the step "${step}" on record ${record} was ${type}${reason ? `: ${reason}` : "."}`;
   return [
     `<entry>`,
-    `<title>${escapeXml(title)}</title>`,
+    `<title>${escapeMarkup(title)}</title>`,
     `<id>${toTagUri(origin, `/${register}/${application}/${type}`)}</id>`,
     `<updated>${time}</updated>`,
-    `<link rel="alternate" type="text/html" href="${escapeXml(link)}"/>`,
-    `<summary>${escapeXml(text)}</summary>`,
+    `<link rel="alternate" type="text/html" href="${escapeMarkup(link)}"/>`,
+    `<summary>${escapeMarkup(text)}</summary>`,
     `</entry>`,
   ].join("\n");
 }
@@ -67,14 +72,5 @@ function renderEntry(
 /** A tag URI (RFC 4151): the same wherever the notary is reached. */
 function toTagUri(origin: string, path: string): string {
   const [host = "localhost", ...rest] = origin.split("/");
-  return escapeXml(`tag:${host},2026:${encodeURI([...rest, path.replace(/^\//, "")].join("/"))}`);
-}
-
-const entities: Readonly<Record<string, string>> = { "&": "&amp;", "<": "&lt;", ">": "&gt;", '"': "&quot;" };
-
-/** XML 1.0 §2.2 forbids most control characters. */
-function escapeXml(text: string): string {
-  return text
-    .replace(/[&<>"]/g, (character) => entities[character] ?? character)
-    .replace(/[^\P{C}\t\n\r]|[\ufffe\uffff]/gu, "\ufffd");
+  return escapeMarkup(`tag:${host},2026:${encodeURI([...rest, path.replace(/^\//, "")].join("/"))}`);
 }

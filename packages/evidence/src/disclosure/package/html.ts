@@ -1,4 +1,5 @@
 /** Pages that stand alone and run nothing. Whatever is put into one is text, unless `html` has made it. */
+import { escapeMarkup } from "@attestry/core/internal/markup";
 
 export interface Html {
   readonly markup: string;
@@ -9,7 +10,7 @@ type HtmlValue = Html | string | number | false | undefined | readonly HtmlValue
 function renderValue(value: HtmlValue): string {
   if (value === undefined || value === false) return "";
   if (typeof value === "object") return "markup" in value ? value.markup : value.map(renderValue).join("");
-  return String(value).replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+  return escapeMarkup(String(value));
 }
 
 export function html(parts: TemplateStringsArray, ...values: readonly HtmlValue[]): Html {

@@ -4,7 +4,8 @@
  */
 
 import { encodeHex } from "@attestry/core";
-import { escapeHtml, sendPlainPage, uncheckedSchema } from "@attestry/platform/internal/http";
+import { escapeMarkup } from "@attestry/core/internal/markup";
+import { sendPlainPage, uncheckedSchema } from "@attestry/platform/internal/http";
 import type { FastifyReply } from "fastify";
 import type { Static } from "typebox";
 import { Type } from "typebox";
@@ -73,7 +74,7 @@ export function sendWitnessPage(
   { log, lang }: Static<typeof witnessPageQuery>,
 ): FastifyReply {
   const [language, words] = lang === "es" ? ["es", spanish] : ["en", english];
-  const heading = `<h1>${words.title}</h1><p>${words.intro(escapeHtml(witness.verifierKeys[0]?.name ?? ""))}</p>`;
+  const heading = `<h1>${words.title}</h1><p>${words.intro(escapeMarkup(witness.verifierKeys[0]?.name ?? ""))}</p>`;
   const origin = witness.origins.find((candidate) => candidate === log);
   const head = origin === undefined ? undefined : witness.getLatestHead(origin);
   reply.header("cache-control", "no-store");
@@ -82,7 +83,7 @@ export function sendWitnessPage(
   const outcomes = Object.entries(words.outcomes).map(
     ([outcome, text]) => `<p data-outcome="${outcome}"${outcome === "checking" ? "" : " hidden"}>${text}</p>`,
   );
-  const body = `${heading}<p>${words.subject(escapeHtml(origin))}</p>
+  const body = `${heading}<p>${words.subject(escapeMarkup(origin))}</p>
 <div role="status" data-size="${head.size}" data-root="${encodeHex(head.rootHash)}">${outcomes.join("")}</div>
 <p>${words.limit}</p>`;
   return sendPlainPage(reply, words.title, body, language, script);

@@ -2,6 +2,8 @@
  * Tags a document that we stamp or certify. We cannot know another's headings and tables, and read no text from a
  * picture. So a page without tags becomes one paragraph if it has text, and otherwise a figure that says what it lacks.
  */
+
+import { escapeMarkup } from "@attestry/core/internal/markup";
 import { dictionaryOf, type PdfNode, type PdfObjects, type PdfPage, type PdfValue } from "@attestry/core/internal/pdf";
 import { officeLanguage } from "../localization.ts";
 import { encloseContent } from "./page-strip.ts";
@@ -75,11 +77,10 @@ export function importTags(source: PdfObjects, tree: StructureTree, copyByNumber
 
 /** Replaces the document's metadata by a title, which viewers then show in place of the file's name. */
 export function setTitle(pdf: PdfEditor, title: string): void {
-  const escaped = title.replaceAll(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
   const xmp = `<?xpacket begin="\ufeff" id="W5M0MpCehiHzreSzNTczkc9d"?>
 <x:xmpmeta xmlns:x="adobe:ns:meta/"><rdf:RDF xmlns:rdf="http://www.w3.org/1999/02/22-rdf-syntax-ns#">
 <rdf:Description rdf:about="" xmlns:dc="http://purl.org/dc/elements/1.1/">
-<dc:title><rdf:Alt><rdf:li xml:lang="x-default">${escaped}</rdf:li></rdf:Alt></dc:title>
+<dc:title><rdf:Alt><rdf:li xml:lang="x-default">${escapeMarkup(title)}</rdf:li></rdf:Alt></dc:title>
 </rdf:Description></rdf:RDF></x:xmpmeta>
 <?xpacket end="w"?>`;
   const metadata = pdf.addStream(Buffer.from(xmp), dictionaryOf({ Type: "/Metadata", Subtype: "/XML" }));

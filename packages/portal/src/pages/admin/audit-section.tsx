@@ -1,11 +1,11 @@
 /** The audit of everything that the notary stores: starts it, and shows the last result, grouped by record. */
 import type { AuditReport, AuditState } from "@attestry/core/client";
 import { describeLimits } from "@attestry/core/internal/audit";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { Progress } from "../../parts/progress.tsx";
@@ -125,7 +125,7 @@ function AuditReportView({ context, report }: { readonly context: AdminContext; 
               words.scopeVault(
                 formatCount(scope.vault.objects),
                 formatCount(scope.vault.events),
-                formatBytes(scope.vault.bytes),
+                formatSize(scope.vault.bytes),
               ),
           },
           scope?.checkpointTime === undefined

@@ -1,9 +1,9 @@
 /** The recorders and their status, those with a problem first; enrolling one, and revoking a lost one. */
 import type { DeviceState } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit, localeOf } from "@attestry/core/internal/format";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { StatusBadge } from "../../parts/icons.tsx";
 import { Table } from "../../parts/table.tsx";
 import { Time } from "../../parts/time.tsx";
@@ -128,7 +128,7 @@ function Backlog({ words, device }: { readonly words: Words; readonly device: De
   return (
     <>
       {!isRegistered && <p>{words.unregistered(formatNumber(waiting), formatDuration(waitedFor))}</p>}
-      {uploads > 0 && <p>{words.unstored(formatNumber(uploads), formatBytes(uploadBytes))}</p>}
+      {uploads > 0 && <p>{words.unstored(formatNumber(uploads), formatSize(uploadBytes))}</p>}
     </>
   );
 }
@@ -187,7 +187,7 @@ function useDurationFormat(): (seconds: number) => string {
   const { language } = useShell();
   return (seconds) => {
     const [value, unit] = toLargestUnit(seconds);
-    return new Intl.NumberFormat(localeOf(language), { style: "unit", unit, unitDisplay: "long" }).format(value);
+    return formatUnit(value, unit, language);
   };
 }
 

@@ -1,7 +1,7 @@
 /** Retention periods, the vault's keys and their rotation, and the clean-up. Nothing here concerns a single record. */
 
 import type { RecordClass, VaultKeys } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Checkbox } from "../../parts/checkbox.tsx";
@@ -73,12 +73,7 @@ const secondsPerDay = 86_400;
 function useRetentionFormat(words: AdminWords["vault"]): (retention: RecordClass["retention"]) => string {
   const { language } = useShell();
   const format = (value: number, unit: "year" | "day"): string =>
-    new Intl.NumberFormat(localeOf(language), {
-      style: "unit",
-      unit,
-      unitDisplay: "long",
-      maximumFractionDigits: 2,
-    }).format(value);
+    formatUnit(value, unit, language, { maximumFractionDigits: 2 });
   return (retention) => {
     if (retention === "forever") return words.forever;
     if (retention === 0) return words.noRetention;

@@ -3,12 +3,12 @@
 import { AttestryError } from "@attestry/core";
 import type { ReceivedFile, ReceivedPackage } from "@attestry/core/internal/disclosure";
 import type { ExhibitFile } from "@attestry/core/internal/package";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { Button, type ButtonProps } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { saveFile } from "../../parts/save-file.ts";
@@ -93,7 +93,7 @@ export function DisclosureContents(props: DisclosureContentsProps): VNode {
       <p>{words.privacyNote}</p>
       <div class="receive__buttons">
         <a class="usa-button" href={client.packagePath} download>
-          {words.download(formatBytes(receivedPackage.size))}
+          {words.download(formatSize(receivedPackage.size))}
         </a>
         {renderButton(words.verify, verify)}
       </div>
@@ -119,7 +119,7 @@ export function DisclosureContents(props: DisclosureContentsProps): VNode {
             {files.map((file) => (
               <p key={file.path}>
                 {renderButton(`${words.save} ${fileNameOf(file.path)}`, () => save(file), "unstyled")}{" "}
-                {formatBytes(file.size)}
+                {formatSize(file.size)}
               </p>
             ))}
           </li>

@@ -1,5 +1,5 @@
 /** The queues as a table, and today's totals as cards. Each is loaded by itself, and one that fails says so. */
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { Card } from "../../parts/card.tsx";
 import { Table } from "../../parts/table.tsx";
@@ -31,8 +31,7 @@ function formatCount(words: Words, { value, problem }: Remote<Tally>): string {
 export function Age({ words, since }: { readonly words: Words; readonly since: string }): VNode {
   const { language } = useShell();
   const days = Math.floor((Date.now() - Date.parse(since)) / 86_400_000);
-  const format = new Intl.NumberFormat(localeOf(language), { style: "unit", unit: "day", unitDisplay: "long" });
-  return <time dateTime={since}>{days < 1 ? words.underADay : format.format(days)}</time>;
+  return <time dateTime={since}>{days < 1 ? words.underADay : formatUnit(days, "day", language)}</time>;
 }
 
 export function QueueTable({ words, sources }: TalliesProps): VNode {

@@ -1,7 +1,7 @@
 /** The log's figures over the last hour, day or month: four plots on the same time axis. */
 
 import type { HistorySpan, StatusHistory } from "@attestry/core/client";
-import { localeOf } from "@attestry/core/internal/format";
+import { formatUnit, localeOf } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
 import { notary } from "../../notary-api.ts";
 import { formatLedgerName } from "../../parts/ledger-name.ts";
@@ -132,12 +132,7 @@ function toDisplayUnit(seconds: number): readonly [amount: number, unit: string]
 function formatDuration(seconds: number, language: string): string {
   const [amount, unit] = toDisplayUnit(seconds);
   const maximumFractionDigits = amount < 10 && unit !== "millisecond" ? 1 : 0;
-  return new Intl.NumberFormat(localeOf(language), {
-    style: "unit",
-    unit,
-    unitDisplay: "short",
-    maximumFractionDigits,
-  }).format(amount);
+  return formatUnit(amount, unit, language, { unitDisplay: "short", maximumFractionDigits });
 }
 
 function formatAxisTime(time: number, span: HistorySpan, language: string): string {

@@ -5,10 +5,10 @@
 import { type CheckedEvent, checkCustodyEvent, decodeBase64, readCustody } from "@attestry/core";
 import type { Custody, VaultObject } from "@attestry/core/client";
 import { clipActionsFolder, clipReportName } from "@attestry/core/internal/clip-report";
+import { formatSize } from "@attestry/core/internal/units";
 import { render } from "preact";
 import { agency } from "../../agency.ts";
 import { fetchCertificate, notary } from "../../notary-api.ts";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { LabeledRows } from "../../parts/labeled-rows.tsx";
 import { formatTimecode } from "../../parts/recording/positions.ts";
 import { Time } from "../../parts/time.tsx";
@@ -104,11 +104,11 @@ function writeReport(
   const positionNames = clip.positions?.files.map(({ name }) => name).filter((name) => !name.endsWith(".proof")) ?? [];
   const rows = [
     agency && { label: report.agency, value: agency.name },
-    { label: report.file, value: `${clip.name} (${formatBytes(clip.content.size)})` },
+    { label: report.file, value: `${clip.name} (${formatSize(clip.content.size)})` },
     { label: report.clip, value: words.recording.range(formatSeconds(clip.span.from), formatSeconds(clip.span.to)) },
     { label: report.clipHash, value: clip.hash },
     clip.positions && { label: words.route.reportFiles, value: positionNames.join(", ") },
-    { label: report.source, value: `${fileNameOf(object)} (${formatBytes(object.size)})` },
+    { label: report.source, value: `${fileNameOf(object)} (${formatSize(object.size)})` },
     { label: facts.hash, value: object.hash },
     { label: facts.statement, value: `${facts.entry(object.entryIndex)}, ${origin}` },
     { label: facts.id, value: object.id },

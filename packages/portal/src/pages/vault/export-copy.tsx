@@ -6,13 +6,13 @@
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { hasCode } from "@attestry/core/internal/fallback";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { hashFile } from "../../hash/hash-file.ts";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatTimecode } from "../../parts/recording/positions.ts";
@@ -80,7 +80,7 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
             <Progress
               label={stage.name === "receiving" ? words.reading : words.checking}
               fraction={object.size === 0 ? 1 : stage.bytes / object.size}
-              detail={words.progressDetail(formatBytes(stage.bytes), formatBytes(object.size))}
+              detail={words.progressDetail(formatSize(stage.bytes), formatSize(object.size))}
             />
           )}
           <Button label={words.cancel} onClick={() => abortController.current.abort()} />

@@ -2,10 +2,10 @@
 
 import { decodeHex, encodeHex, readCustody } from "@attestry/core";
 import type { Custody, Notes, ObjectLabel, VaultObject } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { KeyText, LabeledRows } from "../../parts/labeled-rows.tsx";
 import { RecordHeading } from "../../parts/record-layout.tsx";
@@ -167,7 +167,7 @@ function ObjectFacts({ context, object, label, instrument }: ObjectFactsProps): 
           file?.modifiedAt === undefined
             ? undefined
             : { label: words.modified, value: <Time at={file.modifiedAt} />, note: words.modifiedNote },
-          { label: words.size, value: formatBytes(size) },
+          { label: words.size, value: formatSize(size) },
           object.paper ? undefined : { label: words.recordClass, value: recordClass },
           { label: words.stored, value: <Time at={storedAt} /> },
         ]}

@@ -1,12 +1,12 @@
 /** Files another stored file as this one's redacted copy, on the word of whoever is signed in. */
 import type { VaultObject } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { SubmitButton } from "../../parts/button.tsx";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../parts/field.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { Icon } from "../../parts/icons.tsx";
 import { useAction } from "../../use-action.ts";
 import { useDraft, useDraftState } from "../../use-draft.ts";
@@ -48,7 +48,7 @@ async function findChoices(
   return Promise.all(
     candidates.map(async (file): Promise<[string, string]> => {
       const name = file.privateName ?? (await vault.label(file.id)).file?.name ?? recordName(file, words);
-      return [file.id, `${name} (${formatBytes(file.size)})`];
+      return [file.id, `${name} (${formatSize(file.size)})`];
     }),
   );
 }

@@ -1,9 +1,9 @@
 /** One page of the vault's objects, newest first. */
 import type { ObjectLabel, ObjectQuery, VaultObject } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { Table } from "../../parts/table.tsx";
 import { Time } from "../../parts/time.tsx";
 import { useRemote } from "../../use-remote.ts";
@@ -168,7 +168,7 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
         {describeKind(object, words)}
         <p class="found__when">
           {preview?.seconds !== undefined && `${words.facts.length} ${formatMediaDuration(preview.seconds)} · `}
-          {formatBytes(size)}
+          {formatSize(size)}
           {!object.paper && ` · ${recordClass}`}
         </p>
         {label && !preview && <AddPreview context={context} object={object} onAdded={setUpdatedLabel} />}

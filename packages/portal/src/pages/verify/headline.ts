@@ -1,8 +1,8 @@
 /** Chooses the verdict's title and sentence. The usual ones are replaced if they would overstate or understate it. */
 import { hasNoOriginalPicture, type RecordingSpan } from "@attestry/core";
 import { localeOf } from "@attestry/core/internal/format";
+import { formatSize } from "@attestry/core/internal/units";
 import type { Language } from "../../language.ts";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { differenceKinds, formatTimecode, matchesNoSegment } from "../../parts/recording/positions.ts";
 import { describeSigner } from "../../parts/signer-label.ts";
 import { type Headline, outcomeHeadlineOf, withStanding } from "../../parts/verdict-headline.ts";
@@ -83,7 +83,7 @@ function describeAlteredRecording(words: VerifyWords, recording: RecordingReport
   if (recording.unit === "bytes")
     return {
       title: verdicts.outcomes.altered.title,
-      sentence: `${labels.missingBytes(formatBytes(cutLength))} ${labels.differingParts}`,
+      sentence: `${labels.missingBytes(formatSize(cutLength))} ${labels.differingParts}`,
     };
   const seconds = Number(cutLength.toFixed(cutLength < 0.1 ? 3 : 1));
   const ranges = cuts

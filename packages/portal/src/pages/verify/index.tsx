@@ -9,7 +9,6 @@ import { prepareHashing } from "../../hash/hash-file.ts";
 import { isMirror } from "../../mirror.ts";
 import type { PageProps } from "../../page-props.ts";
 import { FileDrop } from "../../parts/file-drop.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { MirrorNotice } from "../../parts/mirror-notice.tsx";
 import { Panel } from "../../parts/panel.tsx";
 import { Progress } from "../../parts/progress.tsx";
@@ -24,6 +23,7 @@ import { type Container, useVerification, type VerificationStage } from "./use-v
 import { NextSteps, VerificationDetails, VerificationResult } from "./verification-result.tsx";
 import type { VerifyWords } from "./verify-words.ts";
 import "../../style/verify.scss";
+import { formatSize } from "@attestry/core/internal/units";
 import { Alert } from "../../parts/alert.tsx";
 import { AskedAt } from "../../parts/asked-at.tsx";
 import { Button } from "../../parts/button.tsx";
@@ -182,7 +182,7 @@ function ReadProgress({ words, stage, onCancel }: ReadProgressProps): VNode {
       <Progress
         label={kind === "hashing" ? words.hashing(name) : words.comparing(name)}
         fraction={size === 0 ? 1 : bytesRead / size}
-        detail={words.progressDetail(formatBytes(bytesRead), formatBytes(size))}
+        detail={words.progressDetail(formatSize(bytesRead), formatSize(size))}
       />
       <Button label={words.cancel} onClick={onCancel} />
     </div>

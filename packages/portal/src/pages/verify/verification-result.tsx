@@ -2,12 +2,12 @@
 
 import { encodeHex } from "@attestry/core";
 import type { LogGap } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { ComponentChildren, Ref, VNode } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { Alert } from "../../parts/alert.tsx";
 import { Button } from "../../parts/button.tsx";
 import { FileDrop } from "../../parts/file-drop.tsx";
-import { formatBytes } from "../../parts/format-bytes.ts";
 import { HashText } from "../../parts/hash-text.tsx";
 import { LoadError } from "../../parts/load-error.tsx";
 import { saveFile } from "../../parts/save-file.ts";
@@ -192,7 +192,7 @@ function ComparedValues({
         <>
           <dt>{words.file}</dt>
           <dd>
-            {file.name} <span class="compared__size">({formatBytes(file.size)})</span>
+            {file.name} <span class="compared__size">({formatSize(file.size)})</span>
           </dd>
         </>
       )}

@@ -3,7 +3,8 @@
  * external assets.
  */
 
-import { commonLimits, escapeHtml, jsonLimits, sendPlainPage } from "@attestry/platform/internal/http";
+import { escapeMarkup } from "@attestry/core/internal/markup";
+import { commonLimits, jsonLimits, sendPlainPage } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import type { RouteContext } from "./route-context.ts";
 
@@ -30,7 +31,7 @@ export async function homeRoutes(app: FastifyInstance, { notary }: RouteContext)
 
 function renderHomePage(origin: string, size: number): string {
   return `<h1>Attestry notary</h1>
-<p>This is the log <code>${escapeHtml(origin)}</code>. It has ${size.toLocaleString("en")} signed hashes of files, and proves to anyone
+<p>This is the log <code>${escapeMarkup(origin)}</code>. It has ${size.toLocaleString("en")} signed hashes of files, and proves to anyone
 who made each file, that it has not changed, and when it existed. The log does not contain the files.</p>
 <p>To notarize a file: <code>attestry notarize FILE --server URL</code><br>
 To verify one: <code>attestry verify FILE</code></p>
@@ -64,7 +65,7 @@ function renderDocsPage(document: OpenApiDocument, hasManual: boolean): string {
   const groups = Map.groupBy(operations, ({ operation }) => operation.tags?.[0] ?? "other");
   const sections = [...groups].map(([tag, groupOperations]) => {
     const items = groupOperations.map(({ path, method, operation }) => renderOperation(path, method, operation));
-    return `<h2>${escapeHtml(tag)}</h2>\n<dl>${items.join("\n")}</dl>`;
+    return `<h2>${escapeMarkup(tag)}</h2>\n<dl>${items.join("\n")}</dl>`;
   });
   const intro = `<h1>Attestry notary: HTTP interface</h1>
 <p>The same as <a href="/openapi.json">OpenAPI 3.1</a>. Errors are RFC 9457 problem documents with a stable <code>code</code>; under
@@ -79,17 +80,17 @@ JSON may be nested ${jsonLimits.maxDepth} levels deep. It may have one value per
 
 function renderOperation(path: string, method: string, operation: Operation): string {
   const body = Object.keys(operation.requestBody?.content ?? {}).map(
-    (type) => ` · body <code>${escapeHtml(type)}</code>`,
+    (type) => ` · body <code>${escapeMarkup(type)}</code>`,
   );
   const tokenNote = operation.security === undefined ? "" : " · token";
   const rows = (operation.parameters ?? []).map(({ name, in: location, required, schema }) => {
     const description = schema?.description ?? schema?.type ?? "";
-    return `<tr><td><code>${escapeHtml(name)}</code></td><td>${escapeHtml(location)}${required ? ", required" : ""}</td><td>${escapeHtml(description)}</td></tr>`;
+    return `<tr><td><code>${escapeMarkup(name)}</code></td><td>${escapeMarkup(location)}${required ? ", required" : ""}</td><td>${escapeMarkup(description)}</td></tr>`;
   });
   const parameters = rows.length > 0 ? `<table>${rows.join("")}</table>` : "";
-  const text = escapeHtml(operation.description ?? "")
+  const text = escapeMarkup(operation.description ?? "")
     .replace(/`([^`]*)`/g, "<code>$1</code>")
     .replaceAll("\n\n", "<br>");
-  return `<dt><code>${method} ${escapeHtml(path)}</code>${body.join("")}${tokenNote}</dt>
-<dd><strong>${escapeHtml(operation.summary ?? "")}</strong>${text && `<br>${text}`}${parameters}</dd>`;
+  return `<dt><code>${method} ${escapeMarkup(path)}</code>${body.join("")}${tokenNote}</dt>
+<dd><strong>${escapeMarkup(operation.summary ?? "")}</strong>${text && `<br>${text}`}${parameters}</dd>`;
 }

@@ -6,6 +6,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join, posix, sep } from "node:path";
+import { escapeMarkup } from "@attestry/core/internal/markup";
 import { v } from "@attestry/core/internal/schema";
 import { type RouteLimit, rate } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -149,7 +150,7 @@ function isNavigation({ method, url, headers: { accept = "" } }: FastifyRequest)
 
 /** Embeds a value in the HTML document, so that the header can use it at once, without a request. */
 function withMeta(document: string, name: string, value: object): string {
-  const content = JSON.stringify(value).replaceAll(/["&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+  const content = escapeMarkup(JSON.stringify(value));
   return document.replace("</head>", () => `<meta name="${name}" content="${content}"></head>`);
 }
 

@@ -2,13 +2,13 @@
 
 import { isAttestryError } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { Alert } from "../../../parts/alert.tsx";
 import { Button } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
-import { formatBytes } from "../../../parts/format-bytes.ts";
 import { hashDroppedFile } from "../../../parts/hash-dropped-file.ts";
 import { HashText } from "../../../parts/hash-text.tsx";
 import { Time } from "../../../parts/time.tsx";
@@ -179,7 +179,7 @@ function StoredDocument({
         words[state]
       )}
       <span class="holders__note">
-        {formatBytes(size)} · <Time at={addedAt} isDateOnly /> · {signed ? words.signed : words.addedLater}
+        {formatSize(size)} · <Time at={addedAt} isDateOnly /> · {signed ? words.signed : words.addedLater}
       </span>
     </li>
   );

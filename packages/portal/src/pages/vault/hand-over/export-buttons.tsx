@@ -2,13 +2,13 @@
 import { type AttestryError, encodeHex } from "@attestry/core";
 import type { VaultObject } from "@attestry/core/client";
 import type { CourtPackage, DisclosureResult, PackingProgress } from "@attestry/core/internal/disclosure";
+import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Alert } from "../../../parts/alert.tsx";
 import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
-import { formatBytes } from "../../../parts/format-bytes.ts";
 import { usePaperLanguage } from "../../../parts/paper-language.tsx";
 import { Progress } from "../../../parts/progress.tsx";
 import { ShareLink } from "../../../parts/share-link.tsx";
@@ -234,7 +234,7 @@ function ExportResult({ result }: { readonly result: CourtPackage | DisclosureRe
     return (
       <p role="status">
         <a href={`/v1/packages/${result.id}`} download={result.name}>
-          {words.download(formatBytes(result.size))}
+          {words.download(formatSize(result.size))}
         </a>
         . {words.ready}
       </p>
