@@ -3,6 +3,7 @@ import { globSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, isAbsolute, join, relative } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
 import { build } from "rolldown";
+import { oldestBrowsers } from "../portal/oldest-browsers.ts";
 
 const here = import.meta.dirname;
 const fonts = join(here, "../../node_modules/@uswds/uswds/dist/fonts/public-sans");
@@ -18,7 +19,12 @@ const scripts = { "tour.js": "src/page/main.tsx", "portal.js": "src/page/portal/
 const modules = new Set<string>();
 mkdirSync(join(here, "dist"), { recursive: true });
 for (const [name, input] of Object.entries(scripts)) {
-  const { output } = await build({ input: join(here, input), output: { minify: true, format: "iife" }, write: false });
+  const { output } = await build({
+    input: join(here, input),
+    transform: { target: oldestBrowsers },
+    output: { minify: true, format: "iife" },
+    write: false,
+  });
   write(name, output[0].code);
   for (const id of output[0].moduleIds.filter(isAbsolute)) modules.add(id);
 }

@@ -14,6 +14,7 @@ import { writeAtomicallySync } from "../files/src/index.ts";
 import { recordInputs, writeInputs } from "./bundle-inputs.ts";
 import { chunkGroups } from "./chunks.ts";
 import { updateManual } from "./manual.ts";
+import { addOldBrowserNotice, oldestBrowsers } from "./oldest-browsers.ts";
 
 const root: string = join(import.meta.dirname, "../..");
 /** The folder that the notary serves. */
@@ -136,6 +137,7 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
   await viteBuild({
     ...viteConfig,
     build: {
+      target: oldestBrowsers,
       outDir,
       emptyOutDir: true,
       assetsInlineLimit: 0,
@@ -165,7 +167,7 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
         },
       },
     },
-    plugins: [styleSheets(), recordInputs(inputs)],
+    plugins: [styleSheets(), recordInputs(inputs), { name: "old-browser", transformIndexHtml: addOldBrowserNotice }],
     // Scripts and styles find each other by relative addresses, so that a mirror can serve them below any path.
     experimental: { renderBuiltUrl: (_name, { hostType }) => ({ relative: hostType !== "html" }) },
   });
@@ -183,6 +185,7 @@ async function bundle(outDir: string, inputs: Set<string>): Promise<void> {
     plugins: [recordInputs(inputs)],
     define: { __ASSETS__: JSON.stringify(["/", ...assets]), __VERSION__: JSON.stringify(version) },
     build: {
+      target: oldestBrowsers,
       outDir,
       emptyOutDir: false,
       modulePreload: false,

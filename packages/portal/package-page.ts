@@ -4,6 +4,7 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtVerifyPageName } from "@attestry/core/internal/package";
 import { build, type InlineConfig } from "vite";
+import { addOldBrowserNotice, oldestBrowsers } from "./oldest-browsers.ts";
 
 const source = join(import.meta.dirname, "src/pages/package");
 
@@ -12,6 +13,7 @@ export async function buildPackagePage(config: InlineConfig, outDir: string): Pr
     ...config,
     publicDir: false,
     build: {
+      target: oldestBrowsers,
       write: false,
       modulePreload: false,
       chunkSizeWarningLimit: 2000,
@@ -26,7 +28,8 @@ export async function buildPackagePage(config: InlineConfig, outDir: string): Pr
   if (chunk === undefined || others.length > 0) throw new Error("The verifying page must be one file.");
   // HTML §4.12.1.3: these would end the element, or change how it is parsed.
   const script = chunk.code.replaceAll(/<(?=\/?script|!--)/gi, "\\x3C");
-  const style = ["offline.css", "result.css"].map((name) => readFileSync(join(source, name), "utf8")).join("");
+  const sheets = ["offline.css", "result.css", "../../polyfills/old-browser.css"];
+  const style = sheets.map((name) => readFileSync(join(source, name), "utf8")).join("");
   const hash = (text: string): string => `'sha256-${createHash("sha256").update(text).digest("base64")}'`;
   const policy = `default-src 'none'; script-src ${hash(script)} 'wasm-unsafe-eval'; style-src ${hash(style)}`;
   const page = `<!doctype html>
@@ -36,5 +39,5 @@ export async function buildPackagePage(config: InlineConfig, outDir: string): Pr
 <body><noscript>This page needs JavaScript. Without it, use the command: attestry verify FOLDER</noscript>
 <main></main><script>${script}</script></body></html>
 `;
-  writeFileSync(join(outDir, builtVerifyPageName), page);
+  writeFileSync(join(outDir, builtVerifyPageName), addOldBrowserNotice(page));
 }

@@ -42,12 +42,8 @@ export function decodeUtf8(bytes: Uint8Array, code: ErrorCode = "MALFORMED_REQUE
   }
 }
 
-/** Node 24 and browsers from before 2025 lack `toHex`, `toBase64` and their inverses; only this module may call them. */
-const hasNativeCodecs = "fromBase64" in (Uint8Array as object);
-
 export function encodeHex(bytes: Uint8Array): string {
-  if (hasNativeCodecs) return bytes.toHex();
-  return Array.from(bytes, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return bytes.toHex();
 }
 
 /** Lower-case hexadecimal of an even length. @throws the given code otherwise. */
@@ -55,7 +51,7 @@ export function decodeHex(text: string, code: ErrorCode = "MALFORMED_REQUEST"): 
   if (typeof text !== "string" || text.length % 2 === 1) throw notHexError(code);
   // V8 allocates arrays of up to 64 bytes on its heap. `fromHex` always allocates off the heap, which is several times
   // slower, so short texts are decoded by hand.
-  if (hasNativeCodecs && text.length > 128 && !/[^0-9a-f]/.test(text)) return Uint8Array.fromHex(text);
+  if (text.length > 128 && !/[^0-9a-f]/.test(text)) return Uint8Array.fromHex(text);
   const bytes = new Uint8Array(text.length / 2);
   for (let index = 0; index < bytes.length; index++) {
     const byte = (hexDigitAt(text, 2 * index) << 4) | hexDigitAt(text, 2 * index + 1);
@@ -77,8 +73,7 @@ function notHexError(code: ErrorCode): AttestryError {
 }
 
 export function encodeBase64(bytes: Uint8Array): string {
-  if (hasNativeCodecs) return bytes.toBase64();
-  return btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
+  return bytes.toBase64();
 }
 
 /** RFC 4648 §4, padded and canonical: unused bits are zero. @throws the given code otherwise. */
@@ -87,8 +82,7 @@ export function decodeBase64(text: string, code: ErrorCode = "MALFORMED_REQUEST"
 }
 
 export function encodeBase64Url(bytes: Uint8Array): string {
-  if (hasNativeCodecs) return bytes.toBase64({ alphabet: "base64url", omitPadding: true });
-  return encodeBase64(bytes).replaceAll("+", "-").replaceAll("/", "_").replaceAll("=", "");
+  return bytes.toBase64({ alphabet: "base64url", omitPadding: true });
 }
 
 /** RFC 4648 §5 without padding, canonical. @throws the given code otherwise. */
@@ -98,10 +92,8 @@ export function decodeBase64Url(text: string, code: ErrorCode = "MALFORMED_REQUE
 
 function decodeCanonicalBase64(text: string, alphabet: "base64" | "base64url", code: ErrorCode): Uint8Array {
   try {
-    const bytes = hasNativeCodecs
-      ? Uint8Array.fromBase64(text, { alphabet })
-      : Uint8Array.from(atob(toStandardAlphabet(text, alphabet)), (byte) => byte.charCodeAt(0));
-    // Both decoders tolerate white space, missing padding and stray bits. Checking the length and re-encoding the last
+    const bytes = Uint8Array.fromBase64(text, { alphabet });
+    // `fromBase64` tolerates white space, missing padding and stray bits. Checking the length and re-encoding the last
     // group detects all three.
     const fullGroups = Math.floor(bytes.length / 3);
     const lastGroup = (alphabet === "base64" ? encodeBase64 : encodeBase64Url)(bytes.subarray(3 * fullGroups));
@@ -110,11 +102,4 @@ function decodeCanonicalBase64(text: string, alphabet: "base64" | "base64url", c
     // harmless: reported; the error is thrown below
   }
   throw new AttestryError(code, `The text is not canonical ${alphabet}.`);
-}
-
-/** Swaps the two characters in which the alphabets differ, so that `atob` refuses text in the wrong alphabet. */
-function toStandardAlphabet(text: string, alphabet: "base64" | "base64url"): string {
-  return alphabet === "base64"
-    ? text
-    : text.replace(/[-_+/]/g, (character) => "+/-_".charAt("-_+/".indexOf(character)));
 }

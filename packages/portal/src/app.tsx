@@ -12,6 +12,7 @@ import { Footer } from "./parts/footer.tsx";
 import { Header } from "./parts/header.tsx";
 import { LoadError } from "./parts/load-error.tsx";
 import { TimeZoneNote } from "./parts/time.tsx";
+import { loadPolyfills } from "./polyfills/load-polyfills.ts";
 import { type CommonWords, ShellContext } from "./shell.ts";
 import { useTabTitle } from "./use-tab-title.ts";
 
@@ -131,6 +132,7 @@ async function matchPage(
 }
 
 async function loadPage(language: Language): Promise<ShownPage> {
+  await loadPolyfills();
   const match = await matchPage(new URL(location.href));
   const [{ words: commonWords }, page] = await Promise.all([
     commonWordLoaders[language](),

@@ -4,6 +4,7 @@ import { render } from "preact";
 import { App } from "./app.tsx";
 import { isMirror } from "./mirror.ts";
 import { toTrustedScriptUrl } from "./trusted-url.ts";
+import "./polyfills/old-browser.css";
 import "./sessions/other-tabs.ts";
 import "./style/main.scss";
 

@@ -1,5 +1,6 @@
 /** Searches a dropped PDF or picture for QR codes, in a worker of its own. The file never leaves the browser. */
-import { toTrustedScriptUrl } from "../trusted-url.ts";
+
+import { createWorker } from "../polyfills/load-polyfills.ts";
 import { type CodeRequest, type CodeSearch, codeLimits } from "./code-messages.ts";
 import workerUrl from "./code-worker.ts?worker&url";
 
@@ -26,7 +27,7 @@ export function searchCodes(request: CodeRequest, onChange: (search: CodeSearch)
   const timer = setTimeout(giveUp, codeLimits.timeoutMs);
   void isWithinLimits(request).then((isAllowed) => {
     if (hasEnded || !isAllowed) return giveUp();
-    worker = new Worker(toTrustedScriptUrl(workerUrl), { type: "module" });
+    worker = createWorker(workerUrl);
     worker.onmessage = ({ data }: MessageEvent<CodeSearch>) => report(data);
     worker.onerror = (event) => {
       event.preventDefault(); // marks the error as handled

@@ -1,6 +1,6 @@
 /** Hashes a file in a separate worker; the file never leaves the browser. */
 import { AttestryError } from "@attestry/core";
-import { toTrustedScriptUrl } from "../trusted-url.ts";
+import { createWorker } from "../polyfills/load-polyfills.ts";
 import type { HashMessage } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
@@ -20,7 +20,7 @@ export function prepareHashing(): void {
 }
 
 function startWorker(): Worker {
-  const worker = new Worker(toTrustedScriptUrl(workerUrl), { type: "module" });
+  const worker = createWorker(workerUrl);
   worker.onerror = (event) => discardWorker(worker, event);
   return worker;
 }

@@ -21,9 +21,7 @@ if (!isSecureContext) loadChunkedHasher().catch(reportError);
 async function hashWithWebCrypto(blob: Blob): Promise<string> {
   const bytes = await blob.arrayBuffer();
   if (bytes.byteLength !== blob.size) throw new DOMException("The file changed while it was read.", "NotReadableError");
-  const digest = new Uint8Array(await crypto.subtle.digest("SHA-256", bytes));
-  // Not core's encoder, to keep this worker small.
-  return Array.from(digest, (byte) => byte.toString(16).padStart(2, "0")).join("");
+  return new Uint8Array(await crypto.subtle.digest("SHA-256", bytes)).toHex();
 }
 
 /** @throws when the code cannot be loaded, which is not the file's fault */

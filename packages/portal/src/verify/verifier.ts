@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { readCurrentPass } from "../current-pass.ts";
-import { toTrustedScriptUrl } from "../trusted-url.ts";
+import { createWorker } from "../polyfills/load-polyfills.ts";
 import type {
   NamedSigners,
   NamedSignersInput,
@@ -98,7 +98,7 @@ function send(body: RequestBody, { onBytes, signal }: VerifyOptions = {}): Promi
 
 function getWorker(): Worker {
   if (worker !== undefined) return worker;
-  const newWorker = new Worker(toTrustedScriptUrl(workerUrl), { type: "module" });
+  const newWorker = createWorker(workerUrl);
   worker = newWorker;
   newWorker.onmessage = ({ data }: MessageEvent<VerifyMessage>) => {
     if ("bytes" in data) return pendingRequests.get(data.id)?.onBytes?.(data.bytes);

@@ -1,4 +1,5 @@
 /** `verify.html`, which comes in every package: it checks the unpacked folder, opened from disk, without a network. */
+import "../../polyfills/polyfills.ts";
 import { isAttestryError } from "@attestry/core";
 import { render, type VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";

@@ -1,7 +1,7 @@
 /** Runs a preview or an import in a worker of its own, and tracks it. */
 import { AttestryError } from "@attestry/core";
 import { useEffect, useState } from "preact/hooks";
-import { toTrustedScriptUrl } from "../../../trusted-url.ts";
+import { createWorker } from "../../../polyfills/load-polyfills.ts";
 import type { ImportMessage, ImportReport, ImportRequest, SheetAndLayerChoices } from "./worker.ts";
 import workerUrl from "./worker.ts?worker&url";
 
@@ -29,7 +29,7 @@ export function useImport(request: ImportRequest | undefined): ImportState {
   useEffect(() => {
     if (request === undefined) return;
     setState({ forRequest: request, ...retainedState });
-    const worker = new Worker(toTrustedScriptUrl(workerUrl), { type: "module" });
+    const worker = createWorker(workerUrl);
     const warnBeforeUnload = (event: Event): void => event.preventDefault();
     const stop = (): void => {
       worker.terminate();
