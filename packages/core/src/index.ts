@@ -234,7 +234,7 @@ export {
 } from "./statement/statement.ts";
 export { checkClaims, type Relation, type StatementClaims } from "./statement/statement-claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/statement-evidence.ts";
-export { decodeSavedText, isInCodePage } from "./text/saved-text.ts";
+export { decodeLossyText, decodeSavedText, findMarkedEncoding, isInCodePage } from "./text/saved-text.ts";
 export { spellingsOf, tidyText } from "./text/typed-text.ts";
 export {
   decodeTrustFile,

@@ -12,4 +12,4 @@ export type { QuotedCheckpoint } from "./note/quoted-checkpoint.ts";
 export { type ProofFile, parseProofFile } from "./statement/proof-file.ts";
 export { defaultSubject, type Statement, signStatement } from "./statement/statement.ts";
 export type { Relation, StatementClaims } from "./statement/statement-claims.ts";
-export { decodeSavedText } from "./text/saved-text.ts";
+export { decodeLossyText } from "./text/saved-text.ts";

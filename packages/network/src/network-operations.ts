@@ -2,7 +2,7 @@
 import { existsSync } from "node:fs";
 import { readFile } from "node:fs/promises";
 import { join, sep } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeLossyText } from "@attestry/core";
 import { kindForPlan } from "./kind-registry.ts";
 import {
   createNetworkFolder,
@@ -35,7 +35,7 @@ export async function loadNetworkFolder(path: string): Promise<NetworkFolder> {
   if (!existsSync(file)) {
     throw new AttestryError("NOT_FOUND", `${path} holds no network. Make one: attestry network new ${path} …`);
   }
-  const network = { path, plan: parsePlan(decodeSavedText(await readFile(file), "replace"), file) };
+  const network = { path, plan: parsePlan(decodeLossyText(await readFile(file)), file) };
   await kindForPlan(network.plan).check(network);
   return network;
 }

@@ -9,7 +9,7 @@
 import { closeSync, type Dirent, existsSync, openSync, readSync, type Stats, statSync } from "node:fs";
 import { glob, readdir, stat } from "node:fs/promises";
 import { basename, dirname, join, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isProofFileName, whyLitter } from "@attestry/core";
+import { AttestryError, decodeLossyText, isProofFileName, whyLitter } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
 import { fileError } from "../file-errors.ts";
@@ -112,7 +112,7 @@ export function beginsLikeProof(path: string): boolean {
     return (
       length === 0 ||
       firstBytes[0] === 0xd2 ||
-      /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o/.test(decodeSavedText(firstBytes, "replace"))
+      /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o/.test(decodeLossyText(firstBytes))
     );
   } catch {
     return true; // harmless: reported; reading it later reports the error

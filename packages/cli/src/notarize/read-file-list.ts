@@ -1,7 +1,7 @@
 /** `notarize --list`: a table of files with their record numbers. All of it is checked before anything is registered. */
 import { existsSync, statSync } from "node:fs";
 import { basename, dirname, isAbsolute, join, relative, resolve } from "node:path";
-import { AttestryError, decodeSavedText, isAttestryError, isInCodePage, spellingsOf, tidyText } from "@attestry/core";
+import { AttestryError, decodeLossyText, isAttestryError, isInCodePage, spellingsOf, tidyText } from "@attestry/core";
 import { detectFileKind, isSameName, readTableFile, type Table } from "@attestry/intake";
 import { createProofPathAssigner } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk-files.ts";
@@ -118,7 +118,7 @@ function findColumns(listPath: string, table: Table, requestedNames: readonly st
 }
 
 const splitTopLines = (bytes: Uint8Array): string[][] =>
-  decodeSavedText(bytes.subarray(0, 65_536), "replace")
+  decodeLossyText(bytes.subarray(0, 65_536))
     .split(/[\r\n]/)
     .map((line) => line.split(/[,;\t|"]/));
 

@@ -2,7 +2,7 @@
 
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
-import { AttestryError, decodeSavedText, isAttestryError } from "@attestry/core";
+import { AttestryError, decodeLossyText, isAttestryError } from "@attestry/core";
 import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { findProxyAgent } from "@attestry/platform/internal/process-proxy";
@@ -106,7 +106,7 @@ export async function readCordaBridgeOptions(text: string): Promise<BridgeOption
       cause,
     });
   });
-  const content = decodeSavedText(bytes, "replace");
+  const content = decodeLossyText(bytes);
   const [token = "", tlsRoots] = content.split(/(-----BEGIN .*)/s);
   return { url: nodeUrl(text.slice(0, separatorIndex)), token: token.trim(), tlsRoots, findAgent: findProxyAgent };
 }

@@ -2,7 +2,7 @@
 
 import { readFile } from "node:fs/promises";
 import { dirname, resolve } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeLossyText } from "@attestry/core";
 import { normalizePem } from "@attestry/core/internal/pem";
 import {
   exactObject,
@@ -58,5 +58,5 @@ async function readText(path: string, hint: string): Promise<string> {
   const bytes = await readFile(path).catch((cause: unknown) => {
     throw new AttestryError("NOT_FOUND", `${path} cannot be read. ${hint}`, { cause });
   });
-  return decodeSavedText(bytes, "replace");
+  return decodeLossyText(bytes);
 }

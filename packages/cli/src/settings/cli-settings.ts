@@ -7,6 +7,7 @@ import { join, resolve } from "node:path";
 import {
   AttestryError,
   checkCustodyText,
+  decodeLossyText,
   decodeSavedText,
   isAttestryError,
   parseCertificateFile,
@@ -156,7 +157,7 @@ export function readText(path: string, decode: (bytes: Uint8Array) => string = d
 
 /** As `readText`, for PEM: its lines may be joined or indented, and its comments in any encoding. @throws USAGE_FILE */
 export function readPem(path: string): string {
-  return normalizePem(decodeSavedText(readBytes(path), "replace"));
+  return normalizePem(decodeLossyText(readBytes(path)));
 }
 
 /** The certificates of a file, DER, as `parseCertificateFile` reads them. @throws MALFORMED_CERTIFICATE, USAGE_FILE */

@@ -75,7 +75,7 @@ function readPassphrase(file: string, bytes: Uint8Array): string {
     new AttestryError("USAGE_PASSPHRASE", `The passphrase file ${file} ${problem}`, { cause });
   let text: string;
   try {
-    text = decodeSavedText(bytes, "guess")
+    text = decodeSavedText(bytes, "windows-1252")
       .normalize("NFC")
       .replace(/\p{Zs}/gu, " "); // RFC 8265 §4.2.2
   } catch (cause) {

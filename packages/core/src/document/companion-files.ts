@@ -5,7 +5,7 @@
 
 import { ifValid } from "../fallback.ts";
 import { maxProofFileLength, parseProofFile } from "../statement/proof-file.ts";
-import { decodeSavedText } from "../text/saved-text.ts";
+import { decodeLossyText } from "../text/saved-text.ts";
 import { opensAsPdf } from "./container-member.ts";
 import { decodeSavedProof } from "./saved-proof.ts";
 
@@ -20,7 +20,7 @@ const beginsWith =
 const isShortText =
   (pattern: RegExp) =>
   (bytes: Uint8Array): boolean =>
-    bytes.length <= 4096 && pattern.test(decodeSavedText(bytes, "replace"));
+    bytes.length <= 4096 && pattern.test(decodeLossyText(bytes));
 
 const systemFileRules: readonly (readonly [name: RegExp, fits: (bytes: Uint8Array) => boolean])[] = [
   [/^\.DS_Store$/i, beginsWith(0, 0, 0, 1, 0x42, 0x75, 0x64, 0x31)],

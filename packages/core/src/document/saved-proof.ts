@@ -1,13 +1,13 @@
 /** Reads proof files that were saved in another form: as base64, or as `.tlog-proof`. */
 import { decodeBase64 } from "../bytes.ts";
-import { decodeSavedText } from "../text/saved-text.ts";
+import { decodeLossyText } from "../text/saved-text.ts";
 import { fromTlogProof } from "../tlog/convert-tlog-proof.ts";
 import { parseTlogProof, tlogProofHeader } from "../tlog/tlog-proof.ts";
 
 /** Decodes a proof file that a mail program saved as base64, or that was exported as `.tlog-proof`; returns other bytes unchanged. */
 export function decodeSavedProof(bytes: Uint8Array): Uint8Array {
   if (bytes[0] === 0xd2) return bytes; // CBOR tag 18, the first byte of a proof file
-  const text = decodeSavedText(bytes, "replace").trimStart();
+  const text = decodeLossyText(bytes).trimStart();
   try {
     if (text.startsWith(tlogProofHeader)) return fromTlogProof(parseTlogProof(text));
     const body = withoutMimeHeaders(text);

@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { decodeSavedText } from "./saved-text.ts";
+import { decodeLossyText, decodeSavedText } from "./saved-text.ts";
 import { spellingsOf, tidyText } from "./typed-text.ts";
 
 const text = '{"name": "M\u00fcller"}\r\n';
@@ -23,7 +23,7 @@ test("a text is decoded the same with any Unicode encoding and byte order mark",
 test("text in a legacy code page is refused with its line number, unless only ASCII matters", () => {
   const bytes = Buffer.from("one\ntwo\nM\u00fcller", "latin1");
   assert.throws(() => decodeSavedText(bytes), { code: "MALFORMED_REQUEST", message: /^Line 3 .* encoding UTF-8\.$/ });
-  assert.equal(decodeSavedText(bytes, "replace"), "one\ntwo\nM\ufffdller");
+  assert.equal(decodeLossyText(bytes), "one\ntwo\nM\ufffdller");
 });
 
 test("record numbers that differ only in invisible characters or in kinds of spaces and hyphens are treated as equal", () => {
@@ -33,8 +33,8 @@ test("record numbers that differ only in invisible characters or in kinds of spa
   assert.deepEqual(spellingsOf("2026-004711"), ["2026-004711"]);
 });
 
-test("Windows-1252 is guessed on request, but never for a text with a byte order mark", () => {
-  assert.equal(decodeSavedText(Buffer.from("\x80 Pe\xf1a", "latin1"), "guess"), "€ Peña");
-  assert.equal(decodeSavedText(Buffer.from(text), "guess"), text);
-  assert.throws(() => decodeSavedText(Buffer.from("\xef\xbb\xbfPe\xf1a", "latin1"), "guess"), /Line 1/);
+test("a named code page is used, but never for Unicode or for a text with a byte order mark", () => {
+  assert.equal(decodeSavedText(Buffer.from("\x80 Pe\xf1a", "latin1"), "windows-1252"), "€ Peña");
+  assert.equal(decodeSavedText(Buffer.from(text), "windows-1252"), text);
+  assert.throws(() => decodeSavedText(Buffer.from("\xef\xbb\xbfPe\xf1a", "latin1"), "windows-1252"), /Line 1/);
 });

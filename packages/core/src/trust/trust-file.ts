@@ -137,9 +137,9 @@ export const emptyTrust: Trust = {
  * @throws MALFORMED_REQUEST, MALFORMED_TRUST_FILE
  */
 export function decodeTrustFile(bytes: Uint8Array): string {
-  const text = decodeSavedText(bytes, "guess");
+  const text = decodeSavedText(bytes, "windows-1252");
   const mayBeMisread = isInCodePage(bytes) && parseTrustFile(text).revokers.some((name) => /\P{ASCII}/u.test(name));
-  return mayBeMisread ? decodeSavedText(bytes, "refuse") : text;
+  return mayBeMisread ? decodeSavedText(bytes) : text;
 }
 
 const verifierKeySchema = withParser(text, (vkey) => parseVerifierKey(vkey));

@@ -3,7 +3,7 @@
  * (RFC 5652 §5.1), in PEM or DER.
  */
 import { decodeBase64, encodeBase64 } from "../bytes.ts";
-import { decodeSavedText } from "../text/saved-text.ts";
+import { decodeLossyText } from "../text/saved-text.ts";
 import { DerReader, malformedCertificate, tag } from "./der.ts";
 import { normalizePem } from "./normalize-pem.ts";
 import { parsePemCertificates } from "./pem.ts";
@@ -18,7 +18,7 @@ export function parseCertificateFile(bytes: Uint8Array): Uint8Array[] {
   const [first, second = 0] = bytes;
   // These two bytes mean DER: a text file is unlikely to begin with "0" and a non-ASCII byte.
   if (first === tag.sequence && second >= 0x80) return parseDer(bytes);
-  const text = normalizePem(decodeSavedText(bytes, "replace").replace(/\r\n?/g, "\n"));
+  const text = normalizePem(decodeLossyText(bytes).replace(/\r\n?/g, "\n"));
   const block = /-----BEGIN (PKCS7|CMS)-----([^-]*)-----END \1-----/.exec(text)?.[2];
   if (block !== undefined) return parseDer(decodeBase64(block.replace(/\s/g, ""), "MALFORMED_CERTIFICATE"));
   return parsePemCertificates(text);

@@ -28,6 +28,7 @@ test("whatever program saved it, a table has the same rows", () => {
     ["UTF-16", utf16],
     ["an older code page", latin, "windows-1252"],
     ["UTF-8 that is said to be in a code page", utf8(semicolon), "windows-1252"],
+    ["UTF-16 that is said to be UTF-8", utf16, "utf-8"],
     ["tabs", utf8(comma.replaceAll(/,(?=\S)/g, "\t"))],
     ["Excel's own line", utf8(`sep=;\r\n${semicolon}`)],
     ["title lines", utf8(`Land register of Kent;;\r\nas of 1 May 2026;;\r\n\r\n${semicolon}`)],
@@ -58,13 +59,19 @@ test("an ambiguous or unreadable file gives an error that says what to specify o
     );
   refused(
     Buffer.from("number;holder;share\n1;Müller;1/1\n", "latin1"),
-    /Line 2 .*--encoding windows-1252 .*"1;Müller;1\/1"/,
+    /Line 2 .*Excel.*"CSV UTF-8".*--encoding windows-1252 .*"1;Müller;1\/1"/,
   );
   refused(utf8('number,holder,share\n1,"A,1/1\n'), /Row 2 begins a cell with a quotation mark/);
   refused(Buffer.from("PK\u0003\u0004"), /workbook.*Save the sheet as CSV/);
   refused(utf8('{"type":"Feature"}'), /not a GeoJSON FeatureCollection/);
   refused(new Uint8Array(), /empty/);
   refused(new Uint8Array(500_000_001), /exceeds 500 MB\. Split it/);
+});
+
+test("Windows-1252 is not read as Latin-1, in a table and in the line that a message quotes", () => {
+  const bytes = Buffer.from("number,holder,share\r1,Lee,1/1\r2,O\x92Hara \x80,1/1\r", "latin1");
+  assert.deepEqual(readTable(bytes, { wanted, encoding: "windows-1252" }).rows[1]?.cells, ["2", "O’Hara €", "1/1"]);
+  assert.throws(() => readTable(bytes, { wanted }), /Line 3 .* reads "2,O’Hara €,1\/1"/);
 });
 
 test("GeoJSON is cut into its features, whatever their texts and the other members contain", () => {

@@ -3,7 +3,7 @@
  * lines above the header, or GeoJSON. The user must specify what cannot be detected reliably.
  */
 
-import { decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
+import { decodeSavedText, findMarkedEncoding, isAttestryError, isInCodePage } from "@attestry/core";
 import { badFileError, badSettingError, type Reason } from "../words/reason.ts";
 import type { MergedRange } from "./column-names.ts";
 import { type ColumnPositions, findLineLength } from "./column-positions.ts";
@@ -89,36 +89,30 @@ function readFixedWidths(lines: readonly string[], positions: ColumnPositions): 
 }
 
 function decodeTableText(bytes: Uint8Array, encoding: string | undefined): { encoding: string; text: string } {
-  // Applying a named code page to a Unicode table would garble its names.
-  const usesNamedEncoding =
-    encoding !== undefined &&
-    (createDecoder(encoding).encoding.startsWith("utf-") || bytes.every((byte) => byte < 0x80) || isInCodePage(bytes));
-  if (usesNamedEncoding) return { encoding, text: decodeAs(encoding, bytes) };
+  if (encoding !== undefined) {
+    const decoder = createDecoder(encoding);
+    if (isSettingUsed(decoder, bytes)) return { encoding, text: decoder.decode(bytes) };
+  }
   try {
     return { encoding: "Unicode", text: decodeSavedText(bytes) };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // Suggests windows-1252, the most common encoding besides Unicode. Only a person can tell whether it is right.
-    const line = new TextDecoder("windows-1252").decode(bytes.subarray(...findInvalidUtf8Line(bytes)));
-    throw badFileError(["not-unicode", error.message, line.trim().slice(0, 120)], error);
+    // Excel's plain CSV is in Windows-1252 in the Americas. Only a person can tell whether this file is.
+    const line = Number(error.data["line"]);
+    const sample =
+      new TextDecoder("windows-1252")
+        .decode(bytes)
+        .split(/\r\n?|\n/, line)
+        .at(-1) ?? "";
+    throw badFileError(["not-unicode", line, sample.trim().slice(0, 120)], error);
   }
 }
 
-/** The byte range of the first line that is not valid UTF-8. */
-function findInvalidUtf8Line(bytes: Uint8Array): [from: number, to: number] {
-  for (let from = 0; ;) {
-    const end = bytes.indexOf(0x0a, from);
-    const to = end < 0 ? bytes.length : end;
-    const text = new TextDecoder().decode(bytes.subarray(from, to));
-    if (end < 0 || text.includes("\ufffd")) return [from, to];
-    from = to + 1;
-  }
-}
-
-/** Decodes in streaming mode, because otherwise some versions of Node decode Windows-1252 as ISO 8859-1. */
-export function decodeAs(encoding: string, bytes: Uint8Array): string {
-  const decoder = createDecoder(encoding);
-  return decoder.decode(bytes, { stream: true }) + decoder.decode();
+/** The user's setting does not overrule a byte order mark, and no code page is applied to Unicode, which it would garble. */
+function isSettingUsed({ encoding }: TextDecoder, bytes: Uint8Array): boolean {
+  const markedEncoding = findMarkedEncoding(bytes);
+  if (markedEncoding !== undefined) return markedEncoding === encoding;
+  return encoding.startsWith("utf-") || bytes.every((byte) => byte < 0x80) || isInCodePage(bytes);
 }
 
 export function createDecoder(encoding: string): TextDecoder {

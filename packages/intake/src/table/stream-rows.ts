@@ -1,23 +1,18 @@
 /** Reads a text of any length as rows, in constant memory. */
+
+import { findMarkedEncoding } from "@attestry/core";
 import { type RowFormat, replacementCharacter, type SplitRow, splitRows } from "./split-rows.ts";
 
 export const maxLinesPerRow = 50;
 /** Longer lines are cut, and count as damaged. */
 const maxLineLength = 1_000_000;
 
-/** The encoding that a byte order mark names. */
-export function detectEncoding([first, second]: Uint8Array): string | undefined {
-  if (first === 0xff && second === 0xfe) return "utf-16le";
-  if (first === 0xfe && second === 0xff) return "utf-16be";
-  return first === 0xef && second === 0xbb ? "utf-8" : undefined;
-}
-
 /** Yields the lines, several at a time. */
 export async function* streamLines(chunks: AsyncIterable<Uint8Array>, encoding = "utf-8"): AsyncGenerator<string[]> {
   let decoder: TextDecoder | undefined;
   let rest = "";
   for await (const chunk of chunks) {
-    decoder ??= new TextDecoder(detectEncoding(chunk) ?? encoding);
+    decoder ??= new TextDecoder(findMarkedEncoding(chunk) ?? encoding);
     // A carriage return at the end may be the first half of a line's end.
     const lines = (rest + decoder.decode(chunk, { stream: true })).split(/\r\n|\n|\r(?!$)/);
     rest = lines.pop() as string;

@@ -175,7 +175,8 @@ export const reasonMessages = {
   "cut-geojson": "The file looks like GeoJSON but is truncated or damaged.",
   "not-geojson": "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.",
   "open-quote": "Row {0} begins a cell with a quotation mark, which is never closed.",
-  "not-unicode": '{0} Or specify its encoding: with --encoding windows-1252 the line reads "{1}".',
+  "not-unicode":
+    'Line {0} has a character that is not in UTF-8, as when Excel saves a plain "CSV". Save the table as "CSV UTF-8", or set its encoding: with --encoding windows-1252 the line reads "{1}".',
   "dbf-not-unicode":
     'The .dbf file is not in UTF-8, and no .cpg file names its encoding. With --encoding windows-1252 a word reads "{0}". If that is wrong, name the right encoding with --encoding.',
   encoding: '--encoding takes a name such as utf-8, windows-1252, iso-8859-2 or utf-16le, not "{0}".',

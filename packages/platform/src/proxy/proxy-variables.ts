@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { BlockList, isIP } from "node:net";
 import { join } from "node:path";
 import { parseEnv } from "node:util";
-import { decodeSavedText } from "@attestry/core/signing";
+import { decodeLossyText } from "@attestry/core/signing";
 
 export type ProxyVariables = Readonly<Partial<Record<"HTTP_PROXY" | "HTTPS_PROXY" | "NO_PROXY", string>>>;
 
@@ -32,7 +32,7 @@ export function readProxyVariables(env: NodeJS.Dict<string> = process.env): Prox
 /** Undefined if the folder has no such file, or it names no proxy. @throws the system's error */
 export function readProxyFile(folder: string): ProxyVariables | undefined {
   const path = join(folder, proxyFileName);
-  return existsSync(path) ? readProxyVariables(parseEnv(decodeSavedText(readFileSync(path), "replace"))) : undefined;
+  return existsSync(path) ? readProxyVariables(parseEnv(decodeLossyText(readFileSync(path)))) : undefined;
 }
 
 /** @param variables without an invalid one */

@@ -148,7 +148,7 @@ export function parseSettingsDocument(
 export function readSettingsText(path: string): string | undefined {
   try {
     // Text that is copied from a web page or a mail has no-break spaces, which YAML would take for letters.
-    return decodeSavedText(readFileSync(path), "guess").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
+    return decodeSavedText(readFileSync(path), "windows-1252").replace(/\r\n?/g, "\n").replaceAll("\u00a0", " ");
   } catch (cause) {
     if (["ENOENT", "ENOTDIR"].includes((cause as NodeJS.ErrnoException).code ?? "")) return undefined;
     if (cause instanceof AttestryError) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });

@@ -147,7 +147,7 @@ export function locateSetting(path: string, member: string): string {
 /** Undefined when the file does not exist. @throws USAGE, USAGE_FILE */
 export function readJsonText(path: string): string | undefined {
   try {
-    return decodeSavedText(readFileSync(path), "guess");
+    return decodeSavedText(readFileSync(path), "windows-1252");
   } catch (cause) {
     if (["ENOENT", "ENOTDIR"].includes((cause as NodeJS.ErrnoException).code ?? "")) return undefined;
     if (cause instanceof AttestryError) throw new AttestryError("USAGE", `${path}: ${cause.message}`, { cause });

@@ -1,7 +1,7 @@
 /** Files that nobody else may read: written atomically, and refused when others could have read or changed them. */
 
 import { readFile } from "node:fs/promises";
-import { AttestryError, decodeSavedText } from "@attestry/core/signing";
+import { AttestryError, decodeLossyText } from "@attestry/core/signing";
 import { checkPrivate, writeAtomically } from "@attestry/files";
 import { describeSystemError } from "./system-reason.ts";
 
@@ -41,7 +41,7 @@ export async function readPrivateFile(path: string): Promise<string> {
 
 /** The secret in a file, without the line break that an editor adds. @throws as `readPrivateFile` */
 export async function readSecretFile(path: string): Promise<string> {
-  return decodeSavedText(await readPrivateBytes(path), "replace").trim();
+  return decodeLossyText(await readPrivateBytes(path)).trim();
 }
 
 async function readPrivateBytes(path: string): Promise<Buffer> {

@@ -1,5 +1,5 @@
 /** Tells a user's documents from the other files in a folder: proofs, and files that systems and programs create. */
-import { decodeSavedText, whyLitter } from "@attestry/core";
+import { decodeLossyText, whyLitter } from "@attestry/core";
 
 /** Whether this is a file that Finder, Explorer or an office program creates beside users' files. */
 export function isJunkFile({ name }: File): boolean {
@@ -18,7 +18,7 @@ export function documentNameOfProof({ name }: File): string | undefined {
 export async function beginsLikeProof(file: File): Promise<boolean> {
   try {
     const start = new Uint8Array(await file.slice(0, 1024).arrayBuffer());
-    const text = decodeSavedText(start, "replace").replace(/^\s*(--\S+\s+)?content-.*?\n\r?\n/is, ""); // MIME headers
+    const text = decodeLossyText(start).replace(/^\s*(--\S+\s+)?content-.*?\n\r?\n/is, ""); // MIME headers
     return (
       (start[0] === 0xd2 && start[1] === 0x84) || /^\s*(c2sp\.org\/tlog-proof@v1\s+extra )?0o[Q-T][\w+/]{20}/.test(text)
     );

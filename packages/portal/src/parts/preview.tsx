@@ -1,5 +1,5 @@
 /** Shows the verified file from the user's own device, if the browser can display it without running scripts in it. */
-import { decodeSavedText } from "@attestry/core";
+import { decodeLossyText } from "@attestry/core";
 import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useEffect, useState } from "preact/hooks";
@@ -95,6 +95,6 @@ async function readPreviewContent(file: File): Promise<Blob | string | undefined
   if (type === "application/pdf" && !navigator.pdfViewerEnabled) return undefined;
   if (type !== undefined)
     return file.size <= maxInMemoryBytes || /^(video|audio)/.test(type) ? file.slice(0, file.size, type) : undefined;
-  const text = decodeSavedText(start, "replace");
+  const text = decodeLossyText(start);
   return /[^\P{Cc}\s]|\p{Co}/u.test(text) ? undefined : text;
 }

@@ -3,7 +3,7 @@ import { createLock } from "../../async/lock.ts";
 import { beginsLikePdf, findBackwards, headerSearchBytes } from "../../document/pdf-search.ts";
 import { maxSealedPdfLength } from "../../document/sealed-pdf.ts";
 import type { Content } from "../../recording/random-access-content.ts";
-import { decodeSavedText } from "../../text/saved-text.ts";
+import { decodeLossyText } from "../../text/saved-text.ts";
 import {
   mayBeTrackView,
   parseTrackViewHeader,
@@ -61,14 +61,14 @@ export function mayEmbedProof(start: Uint8Array): boolean {
 }
 
 function beginsLikeClaims(start: Uint8Array): boolean {
-  return start.length > 0 && /^\s*(\{|eyJ|ey?$|$)/.test(decodeSavedText(start, "replace"));
+  return start.length > 0 && /^\s*(\{|eyJ|ey?$|$)/.test(decodeLossyText(start));
 }
 
 /** The content's text if it may be a credential or a row's proof, in any encoding that an editor saves. */
 export async function readClaimsText({ size, read }: Content, start: Uint8Array): Promise<string | undefined> {
   if (!beginsLikeClaims(start) || size > maxClaimsTextBytes) return undefined;
   return memoryLock.run(async () => {
-    const text = decodeSavedText(await read(0, size), "replace").trim();
+    const text = decodeLossyText(await read(0, size)).trim();
     return text.startsWith("eyJ") || text.includes('"attestry-row/') ? text : undefined;
   });
 }

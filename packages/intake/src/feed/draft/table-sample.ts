@@ -1,9 +1,11 @@
 /** The first rows of an export's table, and the layout that they show. */
+
+import { findMarkedEncoding } from "@attestry/core";
 import { type DayFormat, isPlainDay, listFittingPatterns } from "../../table/cells/date-pattern.ts";
 import type { EmptyTexts } from "../../table/cells/no-value.ts";
 import { findLineLength } from "../../table/column-positions.ts";
 import { type SplitRow, splitLines, splitRows } from "../../table/split-rows.ts";
-import { detectEncoding, maxLinesPerRow } from "../../table/stream-rows.ts";
+import { maxLinesPerRow } from "../../table/stream-rows.ts";
 import { layOutFirstRows, type TableBatch } from "../../table/stream-table.ts";
 import { findCommonWidth } from "../../table/table-layout.ts";
 import {
@@ -30,13 +32,13 @@ export interface TableSample {
 
 /** Undefined for Unicode, which needs no setting. @param bytes may end within a character */
 export function guessEncoding(bytes: Uint8Array): string | undefined {
-  const isGarbled = new TextDecoder(detectEncoding(bytes)).decode(bytes, { stream: true }).includes("\ufffd");
+  const isGarbled = new TextDecoder(findMarkedEncoding(bytes)).decode(bytes, { stream: true }).includes("\ufffd");
   return isGarbled ? "windows-1252" : undefined;
 }
 
 /** @param isCut the file goes on after these bytes, so their last line is dropped */
 export function decodeSample(bytes: Uint8Array, encoding: string | undefined, isCut: boolean): string {
-  const text = new TextDecoder(detectEncoding(bytes) ?? encoding).decode(bytes);
+  const text = new TextDecoder(findMarkedEncoding(bytes) ?? encoding).decode(bytes);
   return isCut ? text.slice(0, Math.max(text.lastIndexOf("\n"), text.lastIndexOf("\r")) + 1) : text;
 }
 

@@ -4,7 +4,7 @@
  */
 
 import { badFileError, type Reason } from "../../words/reason.ts";
-import { createDecoder, decodeAs, type Table } from "../read-table.ts";
+import { createDecoder, type Table } from "../read-table.ts";
 import { damagedFileError } from "./file-kind.ts";
 
 interface DbaseField {
@@ -40,8 +40,7 @@ export function readDbase(bytes: Uint8Array, codePage: CodePage): Table & { read
   );
   const { encoding, notes } = chooseEncoding(records, fields, view.getUint8(29), codePage);
   const decoder = createDecoder(encoding);
-  const decodeField = (part: Uint8Array): string =>
-    (decoder.decode(part, { stream: true }) + decoder.decode()).replace(/\0.*/s, "").trim();
+  const decodeField = (part: Uint8Array): string => decoder.decode(part).replace(/\0.*/s, "").trim();
   const rows = records.flatMap((record, index) =>
     record[0] === 0x2a // deleted
       ? []
@@ -108,7 +107,9 @@ function chooseEncoding(
   if (nonUtf8Line === undefined) return { encoding: "utf-8", notes: [] };
   if (encoding !== undefined) return { encoding, notes: [] };
   const driverEncoding = encodingLabelOf(codePageByDriver[languageDriver] ?? "");
-  const sample = decodeAs(driverEncoding ?? "windows-1252", nonUtf8Line).match(/[^\s\0]*[^\0-\x7f][^\s\0]*/)?.[0];
+  const sample = createDecoder(driverEncoding ?? "windows-1252")
+    .decode(nonUtf8Line)
+    .match(/[^\s\0]*[^\0-\x7f][^\s\0]*/)?.[0];
   if (driverEncoding !== undefined)
     return { encoding: driverEncoding, notes: [["dbf-encoding", driverEncoding, sample]] };
   throw badFileError(["dbf-not-unicode", sample]);

@@ -1,6 +1,6 @@
 /** Parts of database addresses, for all kinds of databases. No error repeats an address: it may contain a password. */
 import { readFileSync } from "node:fs";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeLossyText } from "@attestry/core";
 
 /** Part of an address, percent-decoded. @throws USAGE */
 export function decodeAddressPart(text: string): string {
@@ -21,7 +21,7 @@ export function databaseNameOf({ pathname }: URL): string {
 /** The PEM file that `sslrootcert` names. @throws USAGE_FILE */
 export function readCertificates(path: string): string {
   try {
-    return decodeSavedText(readFileSync(path), "replace");
+    return decodeLossyText(readFileSync(path));
   } catch (cause) {
     const code = (cause as NodeJS.ErrnoException).code ?? "unknown reason";
     throw new AttestryError("USAGE_FILE", `The file ${path} of sslrootcert cannot be read (${code}).`, { cause });

@@ -174,7 +174,7 @@ export const reasons: ReasonMessages = {
   "not-geojson": "El archivo no es una FeatureCollection de GeoJSON. Expórtelo como tal, o como CSV.",
   "open-quote": "La fila {0} abre una celda con comillas que nunca se cierran.",
   "not-unicode":
-    "El archivo no está en Unicode. Guárdelo como UTF-8, o indique su codificación: con --encoding windows-1252 la línea se lee “{1}”.",
+    "La línea {0} tiene un carácter que no está en UTF-8, como cuando Excel guarda un “CSV” simple. Guarde la tabla como “CSV UTF-8”, o indique su codificación: con --encoding windows-1252 la línea se lee “{1}”.",
   "dbf-not-unicode":
     "El archivo .dbf no está en UTF-8, y ningún .cpg indica su codificación. Con --encoding windows-1252 una palabra se lee “{0}”. Si no es correcto, indique la codificación en --encoding.",
   encoding: "--encoding admite un nombre como utf-8, windows-1252, iso-8859-2 o utf-16le, no “{0}”.",

@@ -4,7 +4,7 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeLossyText } from "@attestry/core";
 import { isMissing } from "@attestry/core/internal/fallback";
 
 /** Files that are always text. An added extension, such as `.locked`, does not hide one. */
@@ -30,7 +30,7 @@ export function checkNotOverwritten(data: string, paths: Iterable<string>): void
 }
 
 /** Encrypted bytes have control characters. Text has none but white space, in whichever encoding an editor saved it. */
-const isText = (bytes: Uint8Array): boolean => !/[^\P{Cc}\s]/u.test(decodeSavedText(bytes, "replace"));
+const isText = (bytes: Uint8Array): boolean => !/[^\P{Cc}\s]/u.test(decodeLossyText(bytes));
 
 /** @throws FATAL_CORRUPT */
 export function checkNotRemoved(earlierPaths: Iterable<string>, paths: { has(path: string): boolean }): void {

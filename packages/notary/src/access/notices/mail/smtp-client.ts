@@ -1,6 +1,6 @@
 /** Sends mail over SMTP, one connection for each mail. Error messages never contain a secret or a citizen's address. */
 import { readFile } from "node:fs/promises";
-import { AttestryError, decodeSavedText } from "@attestry/core";
+import { AttestryError, decodeLossyText } from "@attestry/core";
 import { readSecretFile } from "@attestry/platform/internal/system";
 import type { Transporter } from "nodemailer";
 import type { MailConfig } from "./mail-config.ts";
@@ -49,7 +49,7 @@ export async function readMailFiles({ login, caFile }: MailConfig): Promise<{ se
     });
   return {
     ...(login && { secret: await readSecret(login.secretFile) }),
-    ...(caFile !== undefined && { ca: decodeSavedText(await readCa(caFile), "replace") }),
+    ...(caFile !== undefined && { ca: decodeLossyText(await readCa(caFile)) }),
   };
 }
 

@@ -1,6 +1,6 @@
 /** The form part for a split or merge: the records to merge, and their successors. */
 
-import { decodeSavedText, isAttestryError } from "@attestry/core";
+import { decodeLossyText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { formatNumber } from "@attestry/core/internal/format";
 import type { VNode } from "preact";
@@ -157,7 +157,7 @@ function OutlinesField({ words, draft, updateDraftAfter }: PartWithPeopleProps):
   const acceptFiles = ([file]: readonly File[]): Promise<void> =>
     updateDraftAfter(async () => {
       const bytes = await file?.arrayBuffer().catch(() => undefined); // harmless: reported
-      const features = bytes && readFeatures(decodeSavedText(new Uint8Array(bytes), "replace"));
+      const features = bytes && readFeatures(decodeLossyText(new Uint8Array(bytes)));
       setProblem(features === undefined ? succession.noOutlines : undefined);
       return ({ outlines }) => ({ outlines: features ?? outlines });
     });
