@@ -97,7 +97,10 @@ export function formatIsoDate(
   const date = new Date(text);
   if (!isDate || Number.isNaN(date.getTime())) return undefined;
   const seconds = date.getTime() / 1000;
-  if (time) return formatInstant(offset ? seconds : parseLocalTime(text, style.timeZone ?? "UTC"), style);
+  if (time) {
+    const instant = offset ? seconds : parseLocalTime(text, style.timeZone ?? "UTC");
+    return Number.isNaN(instant) ? undefined : formatInstant(instant, style);
+  }
   if (!date.toISOString().startsWith(text)) return undefined; // February 30
   // A calendar day is the same in every zone.
   const calendarStyle = { language: style.language };

@@ -27,6 +27,7 @@ test("a repeated time is the earlier one, a skipped one moves forward, and other
   const zone = "America/Los_Angeles";
   assert.equal(parseLocalTime("2026-11-01T01:30", zone), seconds("2026-11-01T01:30:00-07:00"));
   assert.equal(parseLocalTime("2026-03-08T02:30", zone), seconds("2026-03-08T03:30:00-07:00"));
-  for (const text of ["", "2026-13-01", "soon"])
+  assert.equal(parseLocalTime("2026-02-30T10:00", zone), Number.NaN);
+  for (const text of ["", "2026-13-01", "2026-02-30", "20260301", "2026-03-01T10:00", "soon"])
     assert.deepEqual([startOfDay(text, zone), endOfDay(text, zone)], [Number.NaN, Number.NaN]);
 });

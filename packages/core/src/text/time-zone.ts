@@ -3,17 +3,14 @@
  * dates all use these functions, so that they agree on the day. An undefined zone is that of this device.
  */
 
-const secondsPerDay = 86_400;
-const formattersByZone = new Map<string, Intl.DateTimeFormat>();
-
 /** What a clock in the zone shows, like 2026-12-28T22:04:00. @param seconds of Unix time */
 export function formatLocalTime(seconds: number, zone: string | undefined): string {
-  return new Date((Math.floor(seconds) + utcOffsetSecondsAt(seconds, zone)) * 1000).toISOString().slice(0, -5);
+  return toZonedTime(seconds, zone).toPlainDateTime().toString();
 }
 
 /** The day in the zone, like 2026-12-28. @param seconds of Unix time */
 export function formatLocalDay(seconds: number, zone: string | undefined): string {
-  return formatLocalTime(seconds, zone).slice(0, -9);
+  return toZonedTime(seconds, zone).toPlainDate().toString();
 }
 
 /**
@@ -27,31 +24,28 @@ export function formatZonedTime(time: string | number, zone = "UTC"): string {
   return `${formatLocalTime(seconds, zone).replace("T", " ")} ${zone === "UTC" ? zone : zoneNameAt(seconds, zone, "en-US")}`;
 }
 
+/** Undefined unless the text is a day of the calendar, written like 2026-12-28. */
+export function parseDay(text: string): Temporal.PlainDate | undefined {
+  return /^\d{4}-\d\d-\d\d$/.test(text) ? parseClockTime(text)?.toPlainDate() : undefined;
+}
+
 /**
  * When a clock in the zone shows that time, in seconds of Unix time; NaN if the text is no time. A time that occurs
  * twice is the earlier one, and one that the clock skips moves forward by the gap.
- * @param toLocalTimeText like 2026-12-28T22:04, with or without seconds
+ * @param localTime like 2026-12-28T22:04, with or without seconds
  */
 export function parseLocalTime(localTime: string, zone: string | undefined): number {
-  const wallClockSeconds = Date.parse(`${localTime}Z`) / 1000;
-  if (Number.isNaN(wallClockSeconds)) return wallClockSeconds;
-  const earlierCandidate = wallClockSeconds - utcOffsetSecondsAt(wallClockSeconds - secondsPerDay, zone);
-  const laterCandidate = wallClockSeconds - utcOffsetSecondsAt(wallClockSeconds + secondsPerDay, zone);
-  return (
-    [earlierCandidate, laterCandidate].find((time) => time + utcOffsetSecondsAt(time, zone) === wallClockSeconds) ??
-    earlierCandidate
-  );
+  return toSeconds(parseClockTime(localTime), zone);
 }
 
 /** The first second of a day such as 2026-12-28; NaN if the text is no day. */
 export function startOfDay(text: string, zone: string | undefined): number {
-  return parseLocalTime(`${text}T00:00`, zone);
+  return toSeconds(parseDay(text), zone);
 }
 
 /** The last second of a day such as 2026-12-28; NaN if the text is no day. */
 export function endOfDay(text: string, zone: string | undefined): number {
-  const next = new Date(Date.parse(`${text}T00:00Z`) + secondsPerDay * 1000).toJSON() as string | null;
-  return next === null ? Number.NaN : parseLocalTime(next.slice(0, -1), zone) - 1;
+  return toSeconds(parseDay(text)?.add({ days: 1 }), zone) - 1;
 }
 
 /** The zone's name at that time: "PST" in the short style, "Pacific Standard Time" in the long one. */
@@ -65,14 +59,22 @@ export function zoneNameAt(
   return parts.find(({ type }) => type === "timeZoneName")?.value ?? timeZone;
 }
 
-/** Seconds by which the zone is ahead of UTC at that time. */
-function utcOffsetSecondsAt(seconds: number, timeZone: string | undefined): number {
-  if (timeZone === "UTC") return 0; // spares a command the loading of the zones
-  if (timeZone === undefined) return -60 * new Date(seconds * 1000).getTimezoneOffset();
-  const format =
-    formattersByZone.get(timeZone) ?? new Intl.DateTimeFormat("en-US", { timeZone, timeZoneName: "longOffset" });
-  formattersByZone.set(timeZone, format);
-  const offset = /GMT([+-])(\d\d):(\d\d)(?::(\d\d))?/.exec(format.format(seconds * 1000));
-  const [, sign, hours = 0, minutes = 0, offsetSeconds = 0] = offset ?? [];
-  return (sign === "-" ? -1 : 1) * (Number(hours) * 3600 + Number(minutes) * 60 + Number(offsetSeconds));
+function parseClockTime(text: string): Temporal.PlainDateTime | undefined {
+  try {
+    return Temporal.PlainDateTime.from(text);
+  } catch (error) {
+    if (error instanceof RangeError) return undefined;
+    throw error;
+  }
+}
+
+function toZonedTime(seconds: number, zone = Temporal.Now.timeZoneId()): Temporal.ZonedDateTime {
+  return Temporal.Instant.fromEpochMilliseconds(Math.floor(seconds) * 1000).toZonedDateTimeISO(zone);
+}
+
+function toSeconds(
+  time: Temporal.PlainDate | Temporal.PlainDateTime | undefined,
+  zone = Temporal.Now.timeZoneId(),
+): number {
+  return time === undefined ? Number.NaN : time.toZonedDateTime(zone).epochMilliseconds / 1000;
 }

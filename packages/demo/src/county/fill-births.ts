@@ -57,7 +57,7 @@ async function adopt(context: DemoContext, number: string): Promise<void> {
 
 async function declareBirth(context: DemoContext, role: CharacterRole, child: string, daysAgo: number): Promise<void> {
   const { name } = await loadCharacter(context, role);
-  const day = new Date(Date.now() - daysAgo * 86_400_000).toISOString().slice(0, 10);
+  const day = Temporal.Now.plainDateISO("UTC").subtract({ days: daysAgo }).toString();
   const fields = [`name=${child}`, `date-of-birth=${day}`, `place-of-birth=${hospital}`, `parent=${name}`];
   const entryArgs = ["--add", "entitled", "--to", keyFileOf(role), "--name", name];
   await apply(context, role, "new", "declare", "--assign", "--set", ...fields, ...entryArgs);

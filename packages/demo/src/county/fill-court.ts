@@ -9,7 +9,6 @@ import { importOrThrow } from "./import-or-throw.ts";
 const register = "court-orders";
 const court = "District Court of Larkspur County";
 const judge = `Hon. ${characterNames.judge}`;
-const dayMs = 86_400_000;
 
 const oldOrders = [
   ["CV-9", "2009-03-09", "Walter Finch", "The fence between 102 and 104 Hill Road marks the boundary."],
@@ -50,7 +49,7 @@ export async function fillCourt(context: DemoContext): Promise<void> {
     petitioner: "Marisol Quenby",
     respondent: "Dale Thorvald",
     "order-type": "protective order",
-    "last-day": new Date(Date.now() + 365 * dayMs).toISOString().slice(0, 10),
+    "last-day": Temporal.Now.plainDateISO("UTC").add({ days: 365 }).toString(),
     text: "The respondent shall not contact the petitioner, and shall stay 500 feet away from her.",
   });
   await context.runOrThrow("register", "apply", register, "PO-21", "serve", "--key", keyFileOf("clerk"));

@@ -1,4 +1,5 @@
 /** Formats and parses times in the server's JSON. */
+import { parseDay } from "@attestry/core/internal/time-zone";
 
 /**
  * Converts whole seconds of Unix time to ISO 8601. That format ends with the year 9999, so later times become its last
@@ -10,6 +11,5 @@ export function toIsoTime(seconds: number): string {
 
 /** As `Date.parse`, but NaN unless the text begins with a day that exists: `Date` reads 30 February as a day in March. */
 export function parseIsoTime(text: string): number {
-  const day = text.slice(0, 10);
-  return new Date(`${day}T00:00Z`).toJSON()?.slice(0, 10) === day ? Date.parse(text) : Number.NaN;
+  return parseDay(text.slice(0, 10)) === undefined ? Number.NaN : Date.parse(text);
 }

@@ -3,7 +3,7 @@
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { correctionReasonField, referenceLinkKind, removedValue } from "@attestry/core/internal/register";
-import { startOfDay } from "@attestry/core/internal/time-zone";
+import { parseDay, startOfDay } from "@attestry/core/internal/time-zone";
 import {
   charges,
   isByName,
@@ -109,6 +109,6 @@ function formatPerson({ name, key = "" }: Pick<OldHolder, "name" | "key">): stri
  */
 export function parseEndTime(text: string, timeZone = "UTC"): number {
   const [, day = ""] = /^(\d{4}-\d\d-\d\d)(?:T[\d:.]+(?:Z|[+-]\d\d:\d\d))?$/.exec(text) ?? [];
-  if (!new Date(day).toJSON()?.startsWith(day)) return Number.NaN;
+  if (parseDay(day) === undefined) return Number.NaN;
   return text === day ? startOfDay(day, timeZone) : Math.floor(Date.parse(text) / 1000);
 }

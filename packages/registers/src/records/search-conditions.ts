@@ -67,6 +67,6 @@ export function searchablePartsOf({ grants, fields, role }: RecordSearch): Index
 }
 
 function addDays(day: string, days: number): string {
-  const shifted = new Date(Date.parse(day) + days * 86_400_000).toISOString();
-  return /^\d/.test(shifted) ? shifted.slice(0, 10) : day;
+  const shifted = Temporal.PlainDate.from(day).add({ days }).toString();
+  return /^\d/.test(shifted) ? shifted : day;
 }

@@ -1,4 +1,6 @@
 /** Reads the day in a file's name, such as `D2026120101id.29` or `12-01-2026cfn.txt`. */
+
+import { startOfDay } from "@attestry/core/internal/time-zone";
 import type { DayOrder } from "@attestry/intake/feed";
 
 type Reading = readonly [year: string, month: string, day: string];
@@ -19,8 +21,7 @@ const monthDayShortYear = withMonthName(/(?<!\d)MONTH[-_. ]?(\d\d?)[-_. ](\d\d)(
 function toDay([year, writtenMonth, day]: Reading): string | undefined {
   const month = String(monthNames.findIndex((name) => name.startsWith(writtenMonth.toLowerCase())) + 1 || writtenMonth);
   const text = `${year}-${month.padStart(2, "0")}-${day.padStart(2, "0")}`;
-  const time = Date.parse(text);
-  return /^(19|20)\d\d-/.test(text) && time > 0 && new Date(time).toISOString().startsWith(text) ? text : undefined;
+  return /^(19|20)\d\d-/.test(text) && startOfDay(text, "UTC") > 0 ? text : undefined;
 }
 
 /**

@@ -5,6 +5,7 @@
 
 import { dirname, resolve } from "node:path";
 import { exactObject, type Schema, textMatching, v, withParser } from "@attestry/core/internal/schema";
+import { startOfDay } from "@attestry/core/internal/time-zone";
 import { readSettingsSection } from "@attestry/platform/internal/settings-file";
 import { isLoopback } from "@attestry/platform/internal/system";
 import type { MailConfig, MailLimits, OauthLogin } from "./mail/mail-config.ts";
@@ -180,9 +181,9 @@ function parseSecureUrl(text: string, example: string): URL {
 
 /** The day's start in UTC, in Unix seconds. */
 function parseDay(text: string): number {
-  const day = new Date(`${text}T00:00:00Z`);
-  if (day.toJSON()?.slice(0, 10) !== text) throw new Error('it is not a day like "2028-12-31".');
-  return day.getTime() / 1000;
+  const start = startOfDay(text, "UTC");
+  if (Number.isNaN(start)) throw new Error('it is not a day like "2028-12-31".');
+  return start;
 }
 
 const hostOf = ({ hostname }: URL): string => hostname.replace(/^\[|\]$/g, "");

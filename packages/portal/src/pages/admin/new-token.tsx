@@ -2,7 +2,7 @@
 
 import type { AccessToken } from "@attestry/core/client";
 import { isOfForm, tokenName } from "@attestry/core/client";
-import { endOfDay, formatLocalDay } from "@attestry/core/internal/time-zone";
+import { endOfDay } from "@attestry/core/internal/time-zone";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { timeZone } from "../../office.ts";
@@ -164,7 +164,5 @@ function toExpiryDate(day: string): Date {
 }
 
 function defaultExpiryDay(): string {
-  const day = new Date();
-  day.setFullYear(day.getFullYear() + 1);
-  return formatLocalDay(day.getTime() / 1000, timeZone);
+  return Temporal.Now.plainDateISO(timeZone).add({ years: 1 }).toString();
 }
