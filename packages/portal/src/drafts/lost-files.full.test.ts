@@ -3,6 +3,7 @@ import { test } from "node:test";
 import { countyAt } from "../../../registers/test-kit/county.ts";
 import { register } from "../../../registers/test-kit/court.ts";
 import { look, openPage, startPortal } from "../../test-kit/browser.ts";
+import { evictDatabases } from "../../test-kit/draft-files.ts";
 import { attach, fill, follow, sees } from "../../test-kit/office/day.ts";
 import { passkeyHolder } from "../../test-kit/passkeys.ts";
 import { testFile } from "../../test-kit/records.ts";
@@ -27,9 +28,7 @@ test("a form asks for its lost file until one is attached, however often it is r
   await fill(page, "number", "PO-1");
   await attach(page, testFile("order.pdf", Buffer.from("An order")));
   await untilStored();
-  await page.evaluate(
-    () => new Promise((resolve) => indexedDB.deleteDatabase("attestry-drafts").addEventListener("success", resolve)),
-  );
+  await evictDatabases(page);
   await reload();
   await sees(page, notice);
   await reload();

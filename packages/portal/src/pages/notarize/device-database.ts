@@ -1,4 +1,5 @@
 /** The data that the page stores on this device: the signing key, and a journal of dropped files (IndexedDB 3.0). */
+import { promisifyRequest } from "idb-keyval";
 
 export interface DeviceDatabase {
   /** Undefined when the key does not exist. */
@@ -12,7 +13,11 @@ export interface DeviceDatabase {
 
 export type StoreName = "keys" | "journal";
 
-/** The values of both stores have their key as `id`. @throws DOMException if the browser's storage is unavailable */
+/**
+ * The values of both stores have their key as `id`. The stores of `idb-keyval` cannot have that layout, and do not wait
+ * for the disk.
+ * @throws DOMException if the browser's storage is unavailable
+ */
 export async function openDatabase(name = "attestry-notarize"): Promise<DeviceDatabase> {
   const openRequest = indexedDB.open(name, 1);
   openRequest.onupgradeneeded = () => {
@@ -23,10 +28,7 @@ export async function openDatabase(name = "attestry-notarize"): Promise<DeviceDa
   async function write(store: StoreName, work: (objectStore: IDBObjectStore) => void): Promise<void> {
     const transaction = db.transaction(store, "readwrite", { durability: "strict" });
     work(transaction.objectStore(store));
-    await new Promise<void>((resolve, reject) => {
-      transaction.oncomplete = () => resolve();
-      transaction.onabort = () => reject(transaction.error);
-    });
+    await promisifyRequest(transaction);
   }
 
   return {
@@ -41,11 +43,4 @@ export async function openDatabase(name = "attestry-notarize"): Promise<DeviceDa
         for (const key of keys) objectStore.delete(key);
       }),
   };
-}
-
-function promisifyRequest<Value>(request: IDBRequest<Value>): Promise<Value> {
-  return new Promise((resolve, reject) => {
-    request.onsuccess = () => resolve(request.result);
-    request.onerror = () => reject(request.error);
-  });
 }

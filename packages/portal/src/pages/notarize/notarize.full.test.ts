@@ -3,7 +3,7 @@ import { randomBytes } from "node:crypto";
 import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
-import { parseProofFile, sha256, verify } from "@attestry/core";
+import { encodeBase64Url, keyThumbprint, parseProofFile, publicKey, sha256, verify } from "@attestry/core";
 import type { FileChooser, Locator, Page } from "playwright-core";
 import { testMail, testZip } from "../../../../core/test-kit/containers.ts";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
@@ -184,6 +184,39 @@ test("no script can read the key, it survives a reload, and it signs only for it
   await page.getByRole("button", { name: "That key is mine" }).click();
   await page.locator(".file-drop").waitFor();
   await page.getByText(office).waitFor();
+});
+
+test("a key that is already in the browser's database is found, and signs", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const server = await startPortal(t);
+  const page = (await openPage(t, server.url, { signInLink: server.makePortalLink() })) ?? assert.fail();
+  // The layout is spelled out, since browsers have it on their disks.
+  const storedKey = await page.evaluate(async () => {
+    const { privateKey, publicKey } = await crypto.subtle.generateKey({ name: "ECDSA", namedCurve: "P-256" }, false, [
+      "sign",
+      "verify",
+    ]);
+    const point = new Uint8Array(await crypto.subtle.exportKey("raw", publicKey));
+    const opening = indexedDB.open("attestry-notarize", 1);
+    opening.onupgradeneeded = () => {
+      opening.result.createObjectStore("journal", { keyPath: "id" });
+      opening.result.createObjectStore("keys", { keyPath: "id" }).put({ id: "own", privateKey, publicKey: point });
+    };
+    await new Promise((resolve) => opening.addEventListener("success", resolve));
+    opening.result.close();
+    return point.toHex();
+  });
+
+  await page.goto(`${server.url}/notarize`);
+  await page.getByRole("button", { name: "That key is mine" }).click();
+  await page.getByRole("button", { name: "That key is mine" }).waitFor({ state: "detached" });
+  await enrol(page);
+  await drop(page, testFile("letter.txt", Buffer.from("letter")));
+  await page.getByText("1 of 1 registered").waitFor();
+
+  const thumbprint = keyThumbprint(publicKey("ES256", Uint8Array.fromHex(storedKey)));
+  const shown = await page.locator(".key").first().textContent();
+  assert.ok(shown?.endsWith(encodeBase64Url(thumbprint)), `${shown}`);
 });
 
 test("closing the tab midway loses nothing: signed statements are registered exactly once when it is reopened", {

@@ -10,6 +10,7 @@ import { countyAt } from "../../../../registers/test-kit/county.ts";
 import { caption, register } from "../../../../registers/test-kit/court.ts";
 import { passOf } from "../../../../registers/test-kit/register.ts";
 import { look, openBrowser, screenshot, startPortal } from "../../../test-kit/browser.ts";
+import { evictDatabases } from "../../../test-kit/draft-files.ts";
 import { attach, fill, follow, press, save, sees } from "../../../test-kit/office/day.ts";
 import { applicationOn, openDevice } from "../../../test-kit/office/device.ts";
 import { type PasskeyHolder, passkeyHolder } from "../../../test-kit/passkeys.ts";
@@ -29,9 +30,7 @@ interface Papers {
 /** Reloads the form after the browser has deleted its draft's files, as it may when the disk fills up. */
 async function loseAttachedFiles(page: Page): Promise<void> {
   await page.waitForFunction(() => dispatchEvent(new Event("beforeunload", { cancelable: true })));
-  await page.evaluate(
-    () => new Promise((resolve) => indexedDB.deleteDatabase("attestry-drafts").addEventListener("success", resolve)),
-  );
+  await evictDatabases(page);
   await page.reload();
 }
 
