@@ -1,8 +1,12 @@
 /** Makes Chromium lack the built-ins that are missing from any of the oldest supported browsers. */
-import type { Page } from "playwright-core";
+import { cpSync, globSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import type { TestContext } from "node:test";
+import { temporaryFolder } from "../../server/test-kit/notary.ts";
+import { builtPortal } from "./browser.ts";
 
 /** Runs in a page or a worker, and only once, so that it never deletes a polyfill. */
-function deleteNewBuiltIns(): void {
+export function deleteNewBuiltIns(): void {
   if ("isOldBrowser" in globalThis) return;
   Object.assign(globalThis, { isOldBrowser: true });
   const namesByOwner: readonly (readonly [owner: object, names: string])[] = [
@@ -25,13 +29,11 @@ function deleteNewBuiltIns(): void {
   for (const [owner, names] of namesByOwner) for (const name of names.split(" ")) Reflect.deleteProperty(owner, name);
 }
 
-/** Reloads the page without the built-ins. Workers run no init script, so every script that is fetched deletes them. */
-export async function reloadAsOldBrowser(page: Page, serverUrl: string): Promise<void> {
-  const script = `(${deleteNewBuiltIns})();`;
-  await page.addInitScript(script);
-  await page.route("**/assets/*.js", async (route) => {
-    const response = await route.fetch({ url: serverUrl + new URL(route.request().url()).pathname });
-    await route.fulfill({ response, body: script + (await response.text()) });
-  });
-  await page.reload();
+/** A copy of the built portal in which every script first deletes the built-ins. Workers run no init script. */
+export async function copyPortalForOldBrowser(t: TestContext): Promise<string> {
+  const folder = temporaryFolder(t);
+  cpSync(await builtPortal(), folder, { recursive: true, filter: (path) => !/\.(br|gz)$/.test(path) });
+  for (const path of globSync([join(folder, "sw.js"), join(folder, "assets/*.js")]))
+    writeFileSync(path, `(${deleteNewBuiltIns})();${readFileSync(path, "utf8")}`);
+  return folder;
 }

@@ -6,7 +6,7 @@ import type { Page } from "playwright-core";
 import { startDiscloser, wishFor } from "../../../evidence/test-kit/disclosure.ts";
 import { builtPortal, openBrowser, openPage, plainHost, startPortal } from "../../test-kit/browser.ts";
 import { checkFolder, openFromDisk, unzip } from "../../test-kit/disclosure.ts";
-import { reloadAsOldBrowser } from "../../test-kit/old-browser.ts";
+import { copyPortalForOldBrowser, deleteNewBuiltIns } from "../../test-kit/old-browser.ts";
 import { flipByte, register, type TestFile } from "../../test-kit/records.ts";
 
 async function outcomeOf(page: Page, ...files: TestFile[]): Promise<string | null> {
@@ -18,11 +18,10 @@ async function outcomeOf(page: Page, ...files: TestFile[]): Promise<string | nul
 
 for (const hostname of ["localhost", plainHost]) {
   test(`a phone without the newest built-ins verifies a file, at ${hostname}`, async (t) => {
-    const server = await startPortal(t);
+    const server = await startPortal(t, { portal: await copyPortalForOldBrowser(t) });
     const { file, proof } = await register(server);
     const page = await openPage(t, Object.assign(new URL(server.url), { hostname }).href, { width: "phone" });
     if (page === undefined) return;
-    await reloadAsOldBrowser(page, server.url);
 
     assert.equal(await outcomeOf(page, file, proof), "verified");
     assert.equal(await outcomeOf(page, file), "verified");
@@ -38,6 +37,19 @@ for (const hostname of ["localhost", plainHost]) {
   });
 }
 
+test("a phone without the newest built-ins verifies offline, from the service worker's cache", async (t) => {
+  const server = await startPortal(t, { portal: await copyPortalForOldBrowser(t) });
+  const { file, proof } = await register(server);
+  const page = await openPage(t, server.url, { width: "phone", serviceWorker: true });
+  if (page === undefined) return;
+  assert.equal(await outcomeOf(page, file, proof), "verified");
+  await page.waitForFunction(() => navigator.serviceWorker.controller !== null);
+
+  await server.close();
+  await page.reload();
+  assert.equal(await outcomeOf(page, file, proof), "verified");
+});
+
 test("the page in a package works without the newest built-ins", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startDiscloser(t, { portal: await builtPortal() });
@@ -46,7 +58,7 @@ test("the page in a package works without the newest built-ins", async (t) => {
   const made = await server.sender.export({ key, exhibits, purpose });
   const folder = unzip(t, await (await server.ask("GET", `/v1/packages/${made.id}`)).bytes());
   const page = await openFromDisk(t, folder);
-  await reloadAsOldBrowser(page, server.url);
+  await page.addInitScript(deleteNewBuiltIns);
 
   assert.deepEqual(await checkFolder(page, folder), ["whole"]);
   assert.equal(await page.evaluate(() => "try" in Promise), false);
