@@ -3,7 +3,7 @@ import { globSync, mkdirSync, readFileSync } from "node:fs";
 import { basename, isAbsolute, join, relative } from "node:path";
 import { writeAtomicallySync } from "@attestry/files";
 import { build } from "rolldown";
-import { oldestBrowsers } from "../portal/oldest-browsers.ts";
+import { addOldBrowserNotice, oldestBrowsers } from "../portal/oldest-browsers.ts";
 
 const here = import.meta.dirname;
 const fonts = join(here, "../../node_modules/@uswds/uswds/dist/fonts/public-sans");
@@ -29,10 +29,11 @@ for (const [name, input] of Object.entries(scripts)) {
   for (const id of output[0].moduleIds.filter(isAbsolute)) modules.add(id);
 }
 const sheets = ["style", "chapters"].flatMap((folder) => read(`src/page/${folder}/*.css`, here));
-write("tour.css", Buffer.concat(sheets.map(([, bytes]) => bytes)));
+const noticeSheet = read("../portal/src/polyfills/old-browser.css", here);
+write("tour.css", Buffer.concat([...sheets, ...noticeSheet].map(([, bytes]) => bytes)));
 const fontNames = ["PublicSans-Regular.woff2", "PublicSans-Bold.woff2"];
 for (const [name, bytes] of [...read("public/*", here), ...fontNames.flatMap((name) => read(name, fonts))])
-  write(name, bytes);
+  write(name, name === "index.html" ? addOldBrowserNotice(bytes.toString()) : bytes);
 // For the package's lists of components and licenses, as in packages/portal/bundle-inputs.ts.
 const inputs = [...modules, ...fontNames.map((name) => join(fonts, name))];
 write(".inputs.json", JSON.stringify(inputs.map((path) => relative(join(here, "../.."), path))));

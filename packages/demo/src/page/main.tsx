@@ -1,4 +1,5 @@
 /** The demo's page: a frame with the tour's shared state, around the tour or the county's sent email. */
+import "@attestry/portal/internal/polyfills";
 import { render, type VNode } from "preact";
 import { useCallback, useEffect, useState } from "preact/hooks";
 import type { DemoState } from "../stage/tour-protocol.ts";

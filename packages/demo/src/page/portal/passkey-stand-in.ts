@@ -20,12 +20,14 @@ export function standInForPasskey(): void {
   credentials.get = async (options) => {
     const visit = readVisit();
     if (visit === undefined || options?.publicKey === undefined) return get(options);
-    const challenge = btoa(String.fromCharCode(...(options.publicKey.challenge as Uint8Array)));
+    const challenge = (options.publicKey.challenge as Uint8Array).toBase64();
     const signed = await callApi<SignedChallenge>(
       `passkey/${visit.door}?${new URLSearchParams({ challenge })}`,
       "POST",
     );
-    const response = Object.fromEntries(Object.entries(signed).map(([name, text]) => [name, decodeBase64(text)]));
+    const response = Object.fromEntries(
+      Object.entries(signed).map(([name, text]) => [name, Uint8Array.fromBase64(text)]),
+    );
     showNotice(signedTexts[initialLanguage()](visit.name));
     return { id: visit.door, type: "public-key", response };
   };
@@ -41,8 +43,4 @@ function showNotice(text: string): void {
   document.querySelector(".demo-banner")?.append(notice);
   notice.textContent = text;
   setTimeout(() => notice.remove(), noticeMs);
-}
-
-export function decodeBase64(text: string): Uint8Array<ArrayBuffer> {
-  return Uint8Array.from(atob(text), (character) => character.charCodeAt(0));
 }

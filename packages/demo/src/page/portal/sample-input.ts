@@ -2,14 +2,14 @@
 import type { IndexedScan } from "../../stage/tour-protocol.ts";
 import { fillField, offerFiles, whenPresent } from "../parts/operate-page.ts";
 import { callApi } from "../parts/tour-client.ts";
-import { decodeBase64 } from "./passkey-stand-in.ts";
 
 export const counterPath = "/registers/instruments/counter";
 
 /** Lays a scanned deed on the clerk's counter, and fills in its index. */
 export async function offerSampleScan(): Promise<void> {
   const { pdf, kind, names, dollars } = await callApi<IndexedScan>("sample-scan", "POST");
-  await offerFiles(document, [new File([decodeBase64(pdf)], "deed.pdf", { type: "application/pdf" })]);
+  await whenPresent(document, "#main"); // the portal has now loaded its polyfills
+  await offerFiles(document, [new File([Uint8Array.fromBase64(pdf)], "deed.pdf", { type: "application/pdf" })]);
   await whenPresent(document, ".counter__work");
   await fillField(document, "#field-kind", kind);
   for (const [index, name] of names.entries()) await fillField(document, `#role-${index}`, name);
