@@ -15,7 +15,7 @@ export function proofPathOf(folder: string, file: string, version: number): stri
 
 /**
  * The path of a signed recording's proof.
- * @param spooledName the file's path below the watched folder. Earlier versions kept it only in the subject.
+ * @param spooledName the file's path below the watched folder. Without it, the subject has that path.
  */
 export function proofPathOfHead(folder: string, head: RecordingHead, spooledName: string | undefined): string {
   const { file: signedName, version = 1 } = parseFileSubject(head.subject) ?? {};

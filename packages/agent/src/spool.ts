@@ -80,10 +80,10 @@ const initialSchema = `
   CREATE TABLE previous (id INTEGER PRIMARY KEY CHECK (id = 1), root_hash BLOB NOT NULL) STRICT;
 `;
 const migrations = [[initialSchema]];
-/** The table of pending uploads. It was added after the first schema, and earlier versions of the agent ignore it. */
+/** The table of pending uploads. A spool may lack it until it is opened. */
 const uploadTableSql =
   "CREATE TABLE IF NOT EXISTS upload (place INTEGER PRIMARY KEY, path TEXT NOT NULL UNIQUE, proof TEXT NOT NULL) STRICT";
-/** The table of frames was also added later. An earlier agent ignores it, and writes a valid proof without frames. */
+/** The table of frames, which a spool may lack too. A proof is also valid without frames. */
 const frameTableSql =
   "CREATE TABLE IF NOT EXISTS frame (recording INTEGER, number INTEGER, mark BLOB NOT NULL, PRIMARY KEY (recording, number)) STRICT, WITHOUT ROWID";
 /** So was the table of files' names, which a subject no longer has. */

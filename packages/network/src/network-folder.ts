@@ -39,7 +39,7 @@ export function networkPathsOf(folder: string): NetworkPaths {
 
 /**
  * Whether the nodes are processes of this machine. A node with an `rpc` address is started by something else, such as
- * Compose. Up to version 0.6.0, a trial could have regions, so a trial that already has data here stays a trial.
+ * Compose. A trial that already has data here stays a trial, even if its plan has regions.
  */
 export function isLocalTrial({ path, plan }: NetworkFolder): boolean {
   // The regions and hosts in a plan of geth are for its deployment files, which run Besu with other keys.

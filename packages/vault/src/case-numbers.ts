@@ -1,7 +1,7 @@
 /**
  * Finds cases by their numbers, which are stored only encrypted (docs/format/vault.md, "Cases"). The index is made of
- * blinded facts, so no edited row changes it. It covers the log up to some entry. The cases after that entry, such as
- * those of an earlier release, are decrypted and held in memory until `save` adds them.
+ * blinded facts, so no edited row changes it. It covers the log up to some entry. The cases after that entry, which are
+ * all of them if there is no index yet, are decrypted and held in memory until `save` adds them.
  */
 import { randomBytes } from "node:crypto";
 import { custodyContentType, decodeUtf8, encodeUtf8 } from "@attestry/core";

@@ -11,7 +11,7 @@ const makerOf = (events: readonly CustodyEvent[]): string =>
   events.find(({ action }) => action === "stored")?.who ?? "";
 
 /**
- * The sender may stand in for the maker, who may have left. A copy that a program made needs nobody: released programs
+ * The sender may stand in for the maker, who may have left. A copy that a program made needs nobody: a program may
  * redact and disclose in one go. An export counts, since the command has no other way to show a file.
  */
 function wasShown(events: readonly CustodyEvent[], sender: string): boolean {

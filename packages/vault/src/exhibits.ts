@@ -72,7 +72,7 @@ export function createExhibits(deps: ExhibitDeps): Exhibits {
     const recordings = isUnerased(object) ? parentRecordings.filter(isUnerased) : parentRecordings;
     const isPaper = await papers.isPaper(object);
     const classes = deps.recordClasses();
-    // Versions up to 0.5.0 gave papers the retention of a class.
+    // A paper may be stored with the retention of a class, which does not apply to it.
     const withRetention = <File extends ObjectFacts>(file: File): File => ({
       ...file,
       retainUntil: isPaper ? file.storedAt : currentRetentionEnd(classes, file),

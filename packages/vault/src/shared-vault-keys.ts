@@ -57,7 +57,7 @@ export function createSharedVaultKeys(deps: SharedVaultKeysDeps): SharedVaultKey
   };
 
   /**
-   * Detects a rotation by an earlier version, which logged no key. Those versions re-wrapped the data keys in the order
+   * Detects a rotation that logged no key. Such a rotation re-wrapped the data keys in the order
    * of their ids, so the first data key shows the rotation.
    */
   async function checkFirstDataKey(): Promise<void> {

@@ -71,7 +71,7 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
       else if ((await predatesOwners(notaryState, sidecar)) && (await predatesOwners(notaryState, recording)))
         undecided.push(await withSigningTime(recording));
     if (undecided.length === 0 || (await isStated(notaryState, separatedFactOf(sidecar.id)))) return linked;
-    // Files of versions up to 0.5.0 keep the links that they had. No later file can change the outcome.
+    // Files without a noted owner are linked by their signing times. No later file can change the outcome.
     const nearest = keepNearest(await withSigningTime(sidecar), undecided);
     return [...linked, ...nearest.map(({ signedAt: _signedAt, ...recording }) => recording)];
   }

@@ -19,7 +19,7 @@ export interface SidecarSubjects {
   add(recording: NewFile, sidecar: NewFile): Promise<void>;
 }
 
-/** Versions up to 0.4.0 stored such sidecars without listing them, so the map is always asked for these. */
+/** Such a sidecar may be stored without being listed, so the map is always asked for these. */
 const unlistedExtensions = ["srt", "vtt", "gpx", "nmea", "xml", "xmp", "json", "thm", "lrv", "lrf"];
 
 export function createSidecarSubjects({ catalogue, issuer }: Pick<VaultDeps, "catalogue" | "issuer">): SidecarSubjects {

@@ -56,7 +56,7 @@ export function Alarms({ words, guard, acknowledge }: AlarmsProps): VNode {
   );
 }
 
-/** An alarm that an earlier version raised may have several topics. The most urgent one counts. */
+/** A stored alarm may have several topics. The most urgent one counts. */
 function topicOfAlarm({ findings }: GuardAlarm): FindingTopic {
   return findingTopics.find((topic) => findings.some((finding) => topicOf(finding) === topic)) ?? "guard";
 }

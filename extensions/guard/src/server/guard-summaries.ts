@@ -34,7 +34,7 @@ export interface GuardSummary extends Pick<GuardState, "tables" | "notices" | "s
   readonly every: number | null;
   /** When all rows were last read, in whole seconds of Unix time by the log's clock. */
   readonly scannedAt: number;
-  /** How many tables that scan could not read. Summaries of version 0.5 lack it. */
+  /** How many tables that scan could not read. A stored summary may lack it. */
   readonly unreadableTables?: number | undefined;
   /** As the newest report states it. */
   readonly hasRules?: boolean | undefined;
@@ -59,7 +59,7 @@ function countUnreadParts({ alarms, notices }: ScanReport): number {
   return countUnreadableTables([...alarms, ...notices]) + partlyRead.length;
 }
 
-/** A guard without any table watches nothing. Guards of version 0.5 may report a missing table only once. */
+/** A guard without any table watches nothing. Its reports may name a missing table only once. */
 function countVanishedTables(previous: GuardSummary | undefined, { tables }: ScanReport): number {
   if (previous === undefined || tables.length > 0) return 0;
   return previous.tables.length || (previous.unreadableTables ?? 0);

@@ -83,7 +83,7 @@ export function createMessageSorter(topic: string): MessageSorter {
     if (last === undefined || performance.now() - last.handledAtMs >= maxCopyDelayMs) return "wanted";
     if (!isSameContent(last.message, message)) return "wanted";
 
-    // Version 0.6.0 may have left several subscriptions, none with an identifier. They cannot be told apart.
+    // The broker's session may have several subscriptions without an identifier. They cannot be told apart.
     if (subscription === noIdentifier && hasSeenOwn) return "copy";
     return last.subscriptions.has(subscription) ? "wanted" : "copy";
   }

@@ -12,7 +12,7 @@ const copiedUnitMarkers = ["# Copied from Attestry's deploy/systemd.", "# Set up
 
 export interface InstalledUnit extends InstalledService {
   readonly environmentFile: string | undefined;
-  /** The timer that deploy/systemd had before 0.5.0, if `extraArgs` let the notary make its backups instead. */
+  /** The installed backup timer, if `extraArgs` let the notary make its backups instead. */
   readonly replacedTimer: string | undefined;
 }
 

@@ -42,7 +42,7 @@ export const proofItself = "the proof file itself";
 /** `Pin.source` of the keys that the notary at this address showed. */
 export const notarySource = (url: string): string => `the notary at ${url}`;
 
-/** Leaves out the pins that versions before 0.6.0 took from proofs, since anybody can make a proof. */
+/** Leaves out stored pins whose source is a proof, since anybody can make a proof. */
 export function withoutPinsFromProofs(pins: readonly Pin[]): Pin[] {
   return pins.filter(({ source }) => source !== proofItself);
 }

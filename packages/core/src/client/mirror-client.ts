@@ -17,7 +17,7 @@ import type { MirrorCopy, NotaryStatus } from "./notary-status.ts";
 export interface MirroredRules {
   /** The hash of each register's rule file in force, by the register's name. */
   listDigests(): Promise<ReadonlyMap<string, Uint8Array>>;
-  /** The rule file with that hash; undefined if it was not copied, as by a mirror up to version 0.5.0. */
+  /** The rule file with that hash; undefined if the mirror has no copy of it. */
   read(digest: Uint8Array): Promise<Uint8Array | undefined>;
 }
 

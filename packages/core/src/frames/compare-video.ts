@@ -127,8 +127,7 @@ export function toSecondsReport(proof: RecordingProof, report: SegmentsReport): 
 
 /**
  * Compares a redacted file with the recording that it was made from.
- * @param namesSource whether the redacted file's statement names the recording; early versions wrote statements that do
- *   not
+ * @param namesSource whether the redacted file's statement names the recording, which it need not
  */
 export async function compareRedactedCopy(
   source: RecordingProof,

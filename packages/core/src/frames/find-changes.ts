@@ -15,7 +15,7 @@
  *   AAC in ffmpeg's `.m2ts`;
  * - a signed transport stream whose frames of MP2, MP3 or AC-3 reach from one PES packet into the next;
  * - oblong pixels that only one of the two containers declares, for codecs other than H.264 and H.265;
- * - a file that ends within a run, as when ffmpeg remuxes a trimmed video that an earlier version signed.
+ * - a file that ends within a run, as when ffmpeg remuxes a trimmed video whose marks list no trimmed runs.
  */
 import {
   type ContentPiece,
@@ -67,7 +67,7 @@ export function findChanges(signedFrames: SignedFrames, { tracks, flaws }: FileF
       const fingerprints = new Set(pair.runs.map(({ fingerprint }) => fingerprint));
       const scoredTracks = [...unpairedTracks]
         // Other data is an added track, such as subtitles in place of positions.
-        // Earlier versions signed the sound in a transport stream's private streams as data.
+        // The sound in a transport stream's private streams may be signed as data.
         .filter(({ track }) =>
           pair.kind === "data" ? minScore > 0 && track.kind !== "picture" : track.kind === pair.kind,
         )

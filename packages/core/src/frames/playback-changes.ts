@@ -21,7 +21,7 @@ export function findPresentationChanges(
   const { view, playback: recordedPlayback } = signedFrames.tracks[channel - 1] as SignedFrames["tracks"][number];
   const { playback } = hashedTrack.track;
   if (playback.isOff && !recordedPlayback.isOff) return ["off"];
-  // Earlier versions signed a shape only as a part of the view.
+  // A shape may be signed only as a part of the view.
   const shape = equalBytes(view, sha256(hashedTrack.track.view)) ? recordedPlayback.shape : playback.shape;
   const changes = {
     turned: playback.rotation !== recordedPlayback.rotation,

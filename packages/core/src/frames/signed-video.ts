@@ -11,8 +11,8 @@ import type { Content } from "../recording/random-access-content.ts";
 import type { FramesHead } from "./frame-marks.ts";
 
 /**
- * Parses the video as its signer did. Versions up to 0.4.0 did not correct the description of a sound track; the signed
- * views show whether the signer corrected it.
+ * Parses the video as its signer did. The signed views show whether the signer corrected the description of a sound
+ * track.
  */
 export async function parseSignedVideo(content: Content, head: FramesHead): Promise<Video | undefined> {
   const video = await parseVideo(boundedReaderOf(content));
@@ -25,7 +25,7 @@ export async function parseSignedVideo(content: Content, head: FramesHead): Prom
   return wasSignedUncorrected ? uncorrectedVideo : video;
 }
 
-/** The video as versions up to 0.4.0 read it. */
+/** The video with the description of each sound track taken as true, as its signer may have read it. */
 export function parseUncorrectedVideo(content: Content): Promise<Video | undefined> {
   return parseVideo(boundedReaderOf(content), { trustsSampleSize: true });
 }

@@ -51,7 +51,8 @@ function knownSampleBytesOf({ type, body }: Box): number | undefined {
 
 /**
  * The body of `stsd` with the true bits of a sample, if the size of the samples depends on wrong ones. Otherwise
- * undefined. The corrected description is signed and written into clips, so that earlier verifiers read those rightly.
+ * undefined. The corrected description is signed and written into clips, so that a reader who believes it reads those
+ * rightly.
  * @param sizes the body of `stsz`
  * @throws UnreadableError
  */

@@ -49,7 +49,7 @@ function durationIn(body: Uint8Array, skippedBytes = 0): number {
 const textHandlers = new Set(["sbtl", "subt", "subp", "text", "clcp"]);
 
 export interface Mp4Options {
-  /** Whether to believe the bits of a sample in a sound's description, as versions up to 0.4.0 did. */
+  /** Whether to believe the bits of a sample in a sound's description, as a recording's signer may have done. */
   readonly trustsSampleSize?: boolean | undefined;
 }
 

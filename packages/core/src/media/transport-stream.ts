@@ -99,7 +99,7 @@ interface PayloadUnit {
 export function createPesStream(track: TransportTrack, trackIndex: number, context: DemuxContext): PesStream {
   const { clock, flaws } = context;
   const split = createSplitter(track, trackIndex, context);
-  // Sound in a private stream is divided into frames as data is, since earlier versions signed it as data.
+  // Sound in a private stream is divided into frames as data is, since a recording may have it signed as data.
   const isData = kindOf(track.streamType) === "data";
   let buffer = new Uint8Array(4096);
   let length = 0;

@@ -1,6 +1,6 @@
 /**
- * Finds where a camera's picture stopped while its other tracks were recorded (docs/format/recording.md). Released
- * verifiers know no other kind of mark or reason, so gaps without duration state that.
+ * Finds where a camera's picture stopped while its other tracks were recorded (docs/format/recording.md). The format
+ * has no kind of mark or reason for that, so gaps without duration state that.
  */
 import type { Recording } from "./recording.ts";
 import type { GapMark, Mark } from "./recording-mark.ts";

@@ -110,7 +110,7 @@ export function recipeToCbor(recipe: Recipe): CborValue {
   ];
 }
 
-/** The members that have a header of their own, since released verifiers refuse a longer recipe. */
+/** The members that have a header of their own, since the format fixes the recipe's length. */
 export function encodingToCbor(recipe: Recipe): CborValue | undefined {
   const { isConverted, reencoded = [], droppedSeconds = 0, omittedTracks = [] } = recipe;
   const fields = [Number(isConverted === true), [...reencoded]];

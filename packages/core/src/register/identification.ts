@@ -2,8 +2,8 @@
  * Identification: a person who was known only by name gets a key, and one step for each record moves their rights to
  * that key.
  *
- * Signing once for many records would be a new kind of approval, which older verifiers and the ledger's contract could
- * not check. The price of ordinary steps is one touch of a passkey for each record.
+ * Signing once for many records would be a new kind of approval, which neither the format nor the ledger's contract
+ * has. The price of ordinary steps is one touch of a passkey for each record.
  */
 import { totalShareOf } from "./holders.ts";
 import { isByName, type RecordState, type RegisterParty } from "./record-state.ts";

@@ -1,7 +1,7 @@
 /**
  * A register of proofs only (docs/format/register.md): whoever has one of its files can check it, and the public sees
  * nothing else. Its public grants are set aside behind a prefix, where they show nothing, and can be put back. They look
- * like grants of fields, since released verifiers refuse any other new word.
+ * like grants of fields, since the format of rule files allows no other new word.
  */
 import { type Grants, hasPublicCopies, type Visibility } from "./visibility.ts";
 

@@ -3,8 +3,8 @@
  * (docs/format/register.md). The `ground` in the step's rule replaces the approval of those people only; parties with a
  * key must still approve.
  *
- * These are ordinary steps. Signing on somebody's behalf would be a new kind of approval, which older verifiers and the
- * ledger's contract could not check.
+ * These are ordinary steps. Signing on somebody's behalf would be a new kind of approval, which neither the format nor
+ * the ledger's contract has.
  */
 
 import { partiesIn } from "./change-verbs.ts";

@@ -39,7 +39,7 @@ export interface Scan {
   readonly time: string;
   /** The hash of the guard's settings, which include its rules and its secret. */
   readonly settings: string;
-  /** The hash of what the guard knew of the source's catalogue. Earlier versions wrote none. */
+  /** The hash of what the guard knew of the source's catalogue. A scan may lack it. */
   readonly catalogue?: string;
   /** The hash of the description of each table that was read. */
   readonly tables: readonly string[];

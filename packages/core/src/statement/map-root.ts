@@ -7,7 +7,7 @@ export interface MapRootClaim {
   /** The public registers: those whose log entries always name the record that a step is for. */
   readonly registers: readonly string[];
   readonly loss?: Loss | undefined;
-  /** The result of `hashRevokedIssuers`. It is in a separate header, which older versions neither write nor read. */
+  /** The result of `hashRevokedIssuers`. It is in a separate header, which a statement may lack. */
   readonly revokedIssuers?: Uint8Array | undefined;
 }
 
@@ -25,7 +25,7 @@ export function encodeMapRootClaim({ ownKeys, registers, loss }: MapRootClaim): 
 }
 
 /**
- * Undefined for a malformed claim. It does not throw, because logs used to accept any value under an unknown header,
+ * Undefined for a malformed claim. It does not throw, because a log may have entries with any value under this header,
  * and those entries must stay readable.
  */
 export function parseMapRootClaim(

@@ -1,6 +1,6 @@
 /**
  * What the notary's statement says of a paper's force: its last day, and why it is not in force (docs/format/standing.md).
- * Both are subjects in the claim `also`, which earlier verifiers pass over.
+ * Both are subjects in the claim `also`, where a verifier passes over those that it does not know.
  */
 import { encodeHex } from "../bytes.ts";
 import type { StatementClaims } from "./statement-claims.ts";

@@ -18,8 +18,8 @@ export function encodeFacts(facts: readonly StatedFact[]): Uint8Array {
 }
 
 /**
- * Undefined for anything but a list of facts. It does not throw, because logs used to accept any value under an unknown
- * header, and those entries must stay readable.
+ * Undefined for anything but a list of facts. It does not throw, because a log may have entries with any value under
+ * this header, and those entries must stay readable.
  */
 export function parseFacts(bytes: CborValue | undefined): StatedFact[] | undefined {
   if (!(bytes instanceof Uint8Array) || bytes.length % factLength !== 0) return undefined;

@@ -1,7 +1,7 @@
 /**
  * Where a trust file's logs answer (docs/format/README.md#addresses). Like the additions, the addresses are the `kind`
- * of an entry of `registers` that vouches for nothing, so that earlier verifiers skip them. They have an entry of their
- * own, because the mere presence of the additions changes who counts as independent.
+ * of an entry of `registers` that vouches for nothing, so that a verifier that does not know them skips them. They have
+ * an entry of their own, because the mere presence of the additions changes who counts as independent.
  */
 import { exactObject, looseObject, textMatching, v } from "../json/json-schema.ts";
 import { parseTrustMember, text } from "../json/trust-schemas.ts";

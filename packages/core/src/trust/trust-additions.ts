@@ -1,7 +1,7 @@
 /**
  * The additions of a trust file (docs/format/README.md#additions): who runs the witnesses, validators and authorities,
- * and who has signed for a ledger so far. Verifiers up to 0.3.0 refuse every member that they do not know, but skip the
- * `kind` of an entry of `registers`. So the additions are the `kind` of an entry that vouches for nothing.
+ * and who has signed for a ledger so far. They are the `kind` of an entry of `registers` that vouches for nothing, so
+ * that a verifier that does not know them skips them.
  */
 import { isSameLedger } from "../anchor/anchor.ts";
 import { parseTrustedLedger } from "../anchor/parse-trusted-ledger.ts";

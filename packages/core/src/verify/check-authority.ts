@@ -110,7 +110,7 @@ function checkNotaryAuthority(statement: Statement, { operators, hasHistory }: A
   }
   if (operators.keyLists.length > 0)
     throw authorityError(statement, `Only the notary may sign this, under ${subject}. It is signed by ${issuer}.`);
-  // Earlier versions wrote no list of keys into an extract, and their notaries admitted an imitated history.
+  // An extract may lack a list of keys, and a log may have an imitated history, so this pass is weaker.
   if (hasHistory)
     return {
       detail: "Its signer also registered the rules and the changes in its history. Nothing names the notary's keys.",

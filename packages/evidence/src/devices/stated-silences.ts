@@ -49,7 +49,7 @@ function collectSettings(actions: readonly RecordedAction[]): SilenceSettings {
   for (const { action, facts, time } of actions) {
     const [id, name, seconds] = [String(facts["id"]), String(facts["name"]), toSeconds(facts["maxSilence"])];
     const unenrolled = unenrolledByName.get(name);
-    // The codes of version 0.6.0 have no setting. Those that were never used must not warn after an upgrade.
+    // An invitation may lack `maxSilence`. Its code must then not warn, even if it was never used.
     if (action === "device-invited" && "maxSilence" in facts) unenrolledByName.set(name, { addedAt: time, seconds });
     if (action === "device-silence-set") {
       if (unenrolled === undefined) secondsById.set(id, seconds);

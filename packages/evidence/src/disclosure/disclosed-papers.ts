@@ -34,7 +34,7 @@ export function createDisclosedPapers({ vault, notary }: DisclosureDeps, archive
         throw new AttestryError("POLICY_FORBIDDEN", "This package has a paper that its register no longer releases.");
   }
 
-  /** Versions up to 0.5.0 noted no decision, so the disclosure's custody event stands for it. */
+  /** If a disclosure has no noted decision, its custody event stands for it. */
   async function readEarlierDecision(disclosureId: string, objectId: string): Promise<DisclosureDecision> {
     const record = (await vault.readCustodyEvents(objectId)).find(
       ({ event }) => event.action === "disclosed" && event.order === `Disclosure ${disclosureId}`,

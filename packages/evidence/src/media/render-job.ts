@@ -90,7 +90,7 @@ export function checkHasTargets({ boxes, mutes }: Recipe, kinds: readonly (strin
  * @throws USAGE
  */
 export function checkRangesBeginInTime({ recipe, externalEdit, isRepeat }: RenderJob, endSeconds: number): void {
-  if (isRepeat) return; // version 0.6.0 signed such recipes
+  if (isRepeat) return; // a recipe that is already signed may have such a range
   for (const [verb, ranges] of [
     ["cover", [...recipe.boxes, ...(externalEdit?.spans ?? [])]],
     ["mute", recipe.mutes],

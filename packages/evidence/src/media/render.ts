@@ -91,7 +91,7 @@ export async function render(request: RenderRequest): Promise<RedactedCopy> {
   return { ...rendering, skippedChannels, source };
 }
 
-/** The proof's frames, unless an earlier version signed them by tables that are inconsistent, or that it misread. */
+/** The proof's frames, unless they were signed by tables that are inconsistent, or that the signer misread. */
 async function findReliableFrames({ content, proof: { frames } }: RenderRequest): Promise<ProofFile["frames"]> {
   if (frames === undefined) return undefined;
   const isInconsistent = await hasInconsistentTables(await parseSignedVideo(content, parseSignedFrames(frames)));

@@ -38,8 +38,7 @@ export function exportColumnsOf(fields: Iterable<string>): string[] {
 
 /** The mapping for a table that `export` wrote; undefined for any other table. */
 export function findExportMapping(table: Table): Mapping | undefined {
-  // A GeoJSON export omits columns that are empty in every row, and exports of earlier versions have no currency
-  // column.
+  // A GeoJSON export omits columns that are empty in every row, and any export may lack the currency column.
   const baseColumns = Object.values(columnNames).filter((name) => name !== columnNames.currency);
   const requiredColumns: Column[] =
     table.separator === undefined && table.format === undefined ? ["number", "state"] : baseColumns;

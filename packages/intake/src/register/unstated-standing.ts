@@ -1,6 +1,6 @@
 /**
- * A safety net for mappings and scripts that do not say where a record's state or end date is, as those of version 0.6.0
- * did not. It only holds a row back with a question, and never decides that a record is in force.
+ * A safety net for mappings and scripts that do not say where a record's state or end date is. It only holds a row back
+ * with a question, and never decides that a record is in force.
  */
 import { isEmptyPlaceholder, isNegativeAnswer } from "../table/cells/no-value.ts";
 import { parseDay, stripTimeOfDay } from "../table/cells/parse-day.ts";

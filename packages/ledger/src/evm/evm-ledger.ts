@@ -76,7 +76,7 @@ export function createEvmLedger(options: EvmLedgerOptions): Ledger {
     },
     collectProof: async (target: AnchorTarget, position: BlockPosition): Promise<ProvenAnchor> => {
       const connection = await getConnection();
-      // A register's history keeps them apart, since verifiers up to 0.3.0 refuse an anchor of a new kind there.
+      // A register's history keeps them apart, since its format allows no anchor of a new kind.
       return addLaterHeaders(connection, await prover.collect(connection, target, position));
     },
     readProgress: async (): Promise<string> => readProgress(cachedConnection ?? (await getConnection())),

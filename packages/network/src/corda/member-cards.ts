@@ -47,7 +47,7 @@ export function encodeNodeDescription(
   );
 }
 
-/** A network created by an earlier version has R3's test keys and no cards. */
+/** A network without cards has R3's test keys. */
 export const hasCards = ({ path, plan }: NetworkFolder): boolean =>
   plan.members.some(({ name }) => existsSync(networkPathsOf(path).cardFile(name)));
 

@@ -37,7 +37,7 @@ export async function startCorda(network: NetworkFolder): Promise<StartedNetwork
   refuseSecondCopy(network);
   const programs = await findCordaPrograms();
   if (!hasCards(network) && !existsSync(loggingFileOf(network))) {
-    // An earlier version of Attestry created this network, which has never run, so its keys can be made afresh.
+    // This network has R3's test keys, but has never run, so its keys can be made afresh.
     await rm(join(network.path, "nodes"), { recursive: true, force: true });
     await createFounderKeys(network);
   }

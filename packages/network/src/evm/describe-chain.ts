@@ -7,7 +7,7 @@ import { evmSettingsOf, genesisConfigOf, loadEvmNetwork, readContractAddress } f
 /** The forks after London, newest first, by solc's names. A genesis block enables each with `NAMETime`. */
 const laterForks = ["osaka", "prague", "cancun", "shanghai"];
 
-/** The EVM version comes from the genesis block, so it is also right for a chain that an earlier release made. */
+/** The EVM version comes from the genesis block, since a chain may have another one than a new chain gets. */
 export async function describeChain(folder: NetworkFolder): Promise<ChainDescription> {
   const config = genesisConfigOf(await loadEvmNetwork(folder), anyObject);
   return {

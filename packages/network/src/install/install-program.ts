@@ -75,7 +75,7 @@ export const findInstalledBesu = (): InstalledBesu | undefined =>
     findInstalledFolder(currentPlatform && java25ReleaseOf(currentPlatform)),
   );
 
-/** The Besu that Attestry 0.5.0 installed. */
+/** The installed Besu of a plan that records no version. */
 export const findEarlierBesu = (): InstalledBesu | undefined =>
   toInstalledBesu(findInstalledFolder({ name: "besu-26.8.0" }), findInstalledFolder({ name: "jre-25.0.4.1" }));
 

@@ -12,7 +12,7 @@ import { isLocalTrial, networkPathsOf, writePlan } from "../network-folder.ts";
 import type { SettingSpec } from "../network-kind.ts";
 import { createOperatorRpc } from "./operator-auth.ts";
 
-/** A plan without the setting lets anyone send, as the plans of earlier versions did. */
+/** A plan without the setting lets anyone send. */
 export const maySendSetting: SettingSpec = {
   initialValue: () => "members",
   description: 'anyone, members, or members and further accounts, as in "members, 0x…, 0x…"',

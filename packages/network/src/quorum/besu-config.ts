@@ -7,7 +7,9 @@ import type { ProgramLayout } from "../deploy/deployment.ts";
 import { toJson } from "../deploy/machines.ts";
 import { placeholderOperatorKey, publicMethods } from "./operator-auth.ts";
 
-/** Earlier versions reject this genesis block, or leave transactions from unfunded accounts out of their blocks. */
+/**
+ * Earlier versions of Besu reject this genesis block, or leave transactions from unfunded accounts out of their blocks.
+ */
 export const minBesuVersion = "26.7.1";
 
 export type BesuPorts = Readonly<Record<"peers" | "rpc" | "metrics", number>>;

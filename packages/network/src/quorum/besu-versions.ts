@@ -8,7 +8,7 @@ import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import { type NetworkKindName, nodesOf, type PlanMember, type PlannedNode } from "../network-plan.ts";
 import { isVersionAtLeast } from "../preflight-checks.ts";
 
-/** Plans up to Attestry 0.5.0 recorded no version, and ran this one. */
+/** A plan that records no version runs this one. */
 const unrecordedVersion = "26.8.0";
 
 export const besuVersionOf = ({ version = unrecordedVersion }: PlannedNode): string => version;

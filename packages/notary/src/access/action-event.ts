@@ -102,16 +102,16 @@ export interface RecordedAction {
   readonly action: string;
   readonly who: string;
   readonly signInMethod: SignInMethod;
-  /** Earlier versions recorded none: see `actorOf`. */
+  /** An event may lack it: see `actorOf`. */
   readonly actorId?: string | undefined;
   /** Whole seconds of Unix time. */
   readonly time: number;
   readonly facts: Readonly<Record<string, CborValue>>;
-  /** Further details for the audit. Empty in events of earlier versions, which also lack `markerCounts`. */
+  /** Further details for the audit. Empty if the event has none; it then also lacks `markerCounts`. */
   readonly details: Readonly<Record<string, CborValue>>;
   /** Counts of what the notary stored beside its log at that time: anchors, cosignatures and heads. */
   readonly markerCounts: MarkerCounts | undefined;
-  /** 2 from version 0.5.0 on. The audit applies no earlier version's rules to what follows such an action. */
+  /** 2, or absent. After the first action that has it, the audit no longer applies the weaker rules. */
   readonly format?: number | undefined;
 }
 

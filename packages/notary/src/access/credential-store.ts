@@ -157,7 +157,7 @@ export function createCredentialStore({
     return findUnrevoked(({ nameSkeleton }) => nameSkeleton === skeleton);
   }
 
-  /** The first release logged no lookup keys, so the keys of its credentials are known only from their rows. */
+  /** An action may lack the lookup key. Its credential's key is then known only from the row. */
   async function isKeyInUse({ kind, key }: Credential): Promise<boolean> {
     const candidates = await findUnrevoked((token) => token.kind === kind && (token.key ?? key) === key);
     return candidates.some((candidate) => candidate.key === key);

@@ -41,7 +41,7 @@ export function defineAccessKinds({ defineKind }: PrincipalCheck, deps: StatusDe
   defineKind("token", readCredentialStatus);
   defineKind("certificate", readCredentialStatus);
 
-  // Earlier versions did not list a provider's users, so somebody who is not listed has not left.
+  // The list may lack some of a provider's users, so somebody who is not listed has not left.
   defineKind("sso", async (name) => {
     const id = providerPersonIdOf(name);
     const person = (await listLoggedPeople(sources)).find((candidate) => candidate.id === id);
@@ -75,8 +75,7 @@ export function defineAccessKinds({ defineKind }: PrincipalCheck, deps: StatusDe
     const { actions } = await sources.readHistory();
     const making = actions.findLast(({ action, details }) => action === "device-invited" && details["key"] === key);
     if (making !== undefined) return readMakerStatus(making, actions);
-    // Earlier versions recorded no action for a code. So the time when the code was made gives its place among the
-    // actions.
+    // A code may have no action. The time when it was made then gives its place among all actions.
     const madeAt = code.expiresAt - enrollmentCodeTtlSeconds;
     const entryIndex = (actions.findLast(({ time }) => time <= madeAt)?.entryIndex ?? 0) + 0.5;
     return readMakerStatus({ who: code.inviterName, signInMethod: code.inviterKind, entryIndex }, actions);

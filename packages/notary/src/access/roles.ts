@@ -187,7 +187,7 @@ export const deviceNameOfLabel = (label: string): string | undefined => /^(.+) \
 /** Whether a label of `labelOf` is a program's, and not a person's. */
 export const isProgramLabel = (label: string): boolean => / \((token|certificate|device)\)$/.test(label);
 
-/** @param owner from `ownerKeyOf`; or a name, in an upload or export that an earlier version began */
+/** @param owner from `ownerKeyOf`; or a bare name, which a stored upload or export may have */
 export function isOwner(principal: Principal, owner: string): boolean {
   return owner === ownerKeyOf(principal) || owner === principal.name;
 }

@@ -187,7 +187,7 @@ export function createSessions({
       const target = `session ${hashSecret(id)}` as const;
       if (pendingRevocations.has(target) || (await readRevocationFact(sources.notaryState, target)) !== undefined)
         throw reuseError;
-      // The row has no roles, so that an earlier version, which does not look at the person, allows nothing.
+      // The row has no roles, since a session gets them from its person.
       const wasAdded = add(id, { name: person.name, roles: [], provider: passkeyProviderOf(person) }).then(() => true);
       if (!(await wasAdded.catch(fallbackIf(hasCode("CONFLICT_EXISTS"), false)))) throw reuseError;
     },

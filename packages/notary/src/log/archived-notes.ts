@@ -17,7 +17,7 @@ interface Archive extends Disposable {
 
 /**
  * The file has no index, and the log vouches for its bytes, so it can get none. But its rows were written in the order of
- * their sizes: upwards until 0.4, and downwards since.
+ * their sizes: either upwards or downwards.
  */
 function openArchive(path: string): Archive {
   using cleanup = new DisposableStack();

@@ -1,6 +1,6 @@
 /**
  * Applies the rules for versions to the statements of callers who ask for that. The log itself takes any admitted
- * statement, because released clients cannot ask, and a restore resubmits entries that were revoked since.
+ * statement, because a client need not ask, and a restore resubmits entries that were revoked since.
  */
 import { AttestryError, encodeHex, equalBytes, parseStatement, type Statement } from "@attestry/core";
 import { checkMayRegister, type EntrySource } from "@attestry/core/internal/versions";

@@ -29,7 +29,7 @@ const restoresSchema: Schema<UnconfirmedRestore[]> = v.array(
   v.object({
     id: v.string(),
     backupTime: v.string(),
-    // Version 0.5 also wrote "clean-stop", which decides nothing: an older copy of the backup says the same.
+    // A file may also say "clean-stop", which decides nothing: an older copy of the backup says the same.
     decision: v.optional(
       v.pipe(
         v.picklist(["clean-stop", "successor"]),

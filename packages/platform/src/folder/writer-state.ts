@@ -40,7 +40,7 @@ export interface WriterState {
   readonly isChosen?: boolean | undefined;
   /** Present from a restore until the copy takes over. */
   readonly isolated?: IsolatedCopy | undefined;
-  /** True from a restore until a notary of version 0.6 or later starts on the folder. */
+  /** True from a restore until a notary that knows this file starts on the folder. */
   readonly isUnstarted?: boolean | undefined;
 }
 

@@ -5,7 +5,7 @@ export function normalizePassphrase(passphrase: string): string {
   return passphrase.normalize("NFKC");
 }
 
-/** The forms to try on a key: earlier versions and other programs encrypt with the passphrase as it came. */
+/** The forms to try on a key: it may have been encrypted with the passphrase as it came, without normalizing. */
 export function passphraseFormsOf(passphrase: string): string[] {
   return [
     ...new Set([normalizePassphrase(passphrase), passphrase, passphrase.normalize("NFC"), passphrase.normalize("NFD")]),

@@ -34,7 +34,7 @@ export function createFollowedNames(store: RegisterStore): FollowedNames {
   const registers = new Map<string, RegisterNames>();
   const lock = createLock();
 
-  /** The log lists no change by version 0.4.0, so only the rows tell the targets of its subscriptions. */
+  /** A subscription may have no change in the log, so that only its row tells its target. */
   async function beginWithStoredTargets(register: string): Promise<RegisterNames> {
     const rows = await store.db
       .selectFrom("followed")

@@ -84,7 +84,7 @@ async function findRecordedGround(
   const lostKeys = String(facts["passkeys"]).split(" ");
   const signers = await checkApprovals(next.draft, next.approvals.map(readApproval), current.page);
   if (findRecoveryFault(current, next, signers, lostKeys) !== undefined) return undefined;
-  // Version 0.4.0 needed no second party. Starting it again on newer data does not bring that back.
+  // A recovery needs no second party only if it precedes every action that has `format`.
   if (actions.every((action) => action.format === undefined || action.entryIndex > file.entryIndex))
     return { kind: "earlier-version" };
   const ground = findRecoveryGround(history, { current, next, signers, lostKeys, time, entryIndex });

@@ -13,7 +13,7 @@ import { billOf, formatRecorded, type PaperInput, timeStyleOf } from "./paper-in
 
 /**
  * Stored with an instrument's bill. A stamp that was handed out must look the same whenever it is printed again, so
- * instruments without this mark keep the 24-hour clock and the "USD 10.00" of version 0.3.0.
+ * instruments without this mark keep the 24-hour clock and amounts in the form "USD 10.00".
  */
 export const stampFormatMark = { stampFormat: 2 } as const;
 const markSchema = v.object({ stampFormat: v.literal(stampFormatMark.stampFormat) });

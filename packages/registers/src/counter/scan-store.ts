@@ -81,7 +81,7 @@ export function createScanStore(
       const { also = [] } = (await notaryState.log.readEntry(index)).statement;
       const masked = also.find((subject) => subject.startsWith(maskedHashPrefix));
       if (masked !== undefined) return toggleMask(id, masked.slice(maskedHashPrefix.length));
-      // Up to version 0.4.0 the statement lacked it.
+      // A statement may lack the masked hash.
       const object = await vault.papers.find(scanSubjectOf(register, id));
       if (object?.state !== "whole") return undefined;
       const actor = { who: "the notary", purpose: `a check of a paper from the register ${register}` };

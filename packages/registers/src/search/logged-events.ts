@@ -109,7 +109,7 @@ export function createLogPager(
   }
 
   return async (after) => {
-    // Events of earlier releases state no facts, and those of closed records all have one subject.
+    // An event may state no facts, and those of closed records all have one subject.
     const indexesByKey = new Map<string, Set<number>>();
     async function isNotaryEvent(index: number, statement: Statement): Promise<boolean> {
       if (!notaryState.isNotaryKey(statement.key.thumbprint)) return false;

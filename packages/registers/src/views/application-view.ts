@@ -127,7 +127,7 @@ async function findUnsealedRelation(
     state !== "registered" && !hasKnownSigner(actingRules, allSignersOf(application), step, touchedRecords);
   if (!isSignedOnlyByStrangers || sentKind === "step" || isOfficial(rules, viewer)) return relation;
   // A step with text that a stranger chose is hidden entirely, since even its placeholder shows the record's number.
-  // This holds even if an earlier version of Attestry has listed its application.
+  // This holds even if its application is listed.
   const isAuditor = viewer.roles.length > 0;
   const isHidden = hasApplicantText(rules, step, touchedRecords) || !(isAuditor || isPublicRegister(rules));
   return isHidden && sentKind === undefined ? undefined : { ...relation, isWithheld: isHidden || !isAuditor };

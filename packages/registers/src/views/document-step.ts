@@ -170,7 +170,7 @@ function describeEnding(
   return { ...summarizeStep(context, step), ...details };
 }
 
-/** A file's holder learns this even if the correction is hidden otherwise. Every released verifier knows both reasons. */
+/** A file's holder learns this even if the correction is hidden otherwise. Every verifier knows both reasons. */
 export function describeWithdrawal(context: ReadContext, correction: HistoryStep): NonNullable<PaperStep["ended"]> {
   return describeEnding(context, { step: correction, reason: correction.mistake?.isCanceled ? "revoked" : "replaced" });
 }

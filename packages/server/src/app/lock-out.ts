@@ -112,7 +112,7 @@ export async function checkSignInMethods(options: ServerOptions, deps: LockOutDe
   };
 }
 
-/** Earlier versions kept no note of their start. Their address is known only from the registers' rules. */
+/** Without a note of the last start, its address is known only from the registers' rules. */
 async function inferSignInMethods(storage: Storage): Promise<SignInMethods | undefined> {
   const origin = await findLastPasskeyOrigin(storage);
   if (origin === undefined) return undefined;

@@ -27,7 +27,7 @@ export interface ContentAudit extends ContentSources {
   checkedBytes: number;
   /** The number of erased objects whose ciphertext is in a storage with a retention policy. */
   retainedCount: number;
-  /** Each file that an earlier version may have handled wrongly. */
+  /** Each file that may have been misread, or given to the wrong owner. */
   readonly misreadings: AuditLimit[];
   /** The objects whose header was found edited, so that it is not named twice. */
   readonly editedHeaders: Set<string>;

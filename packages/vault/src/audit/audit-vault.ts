@@ -30,7 +30,7 @@ export interface VaultAuditSummary {
   readonly findings: number;
   /** One sentence for each thing that this audit did not or cannot check. */
   readonly limits: readonly string[];
-  /** One sentence for each file that an earlier version may have handled wrongly. Absent if there is none. */
+  /** One sentence for each file that may have been misread, or given to the wrong owner. Absent if there is none. */
   readonly misreadings?: readonly string[];
   /** `misreadings`, then `limits`, with their codes. */
   readonly notChecked: readonly AuditLimit[];

@@ -1,4 +1,4 @@
-/** Names the files that versions up to 0.5.0 gave to the wrong owner, as the upgrade has noted them in the log. */
+/** Names the files that had the wrong owner, as the upgrade has noted them in the log. */
 import type { AuditLimit } from "@attestry/core/client";
 import { createAuditLimit } from "@attestry/core/internal/audit";
 import type { NotaryState } from "@attestry/notary/internal/map";

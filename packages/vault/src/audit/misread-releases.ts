@@ -1,6 +1,6 @@
 /**
- * Finds the releases that may hold bytes of other frames than they show. Versions up to 0.4.0 copied frames by tables
- * that were inconsistent, or that they misread (docs/format/recording.md, "Consistent tables").
+ * Finds the releases that may hold bytes of other frames than they show. A stored release may have frames that were
+ * copied by tables that were inconsistent, or misread (docs/format/recording.md, "Consistent tables").
  */
 import { type Content, equalBytes, maxProofFileLength, parseProofFile, type Statement } from "@attestry/core";
 import type { AuditLimit } from "@attestry/core/client";

@@ -83,7 +83,7 @@ export interface UploadRow extends WrappedDataKey {
   readonly tail: UploadTail | undefined;
   /** Known once the content is complete. */
   readonly content: UploadContent | undefined;
-  /** The notary's seal over the row; the first releases made none. */
+  /** The notary's seal over the row. A row may lack it. */
   readonly seal?: string;
 }
 

@@ -22,7 +22,7 @@ export interface Paper {
   readonly kind: PaperKind;
   /** None for a scan that was never recorded. Several if a feed has sent one image for several records. */
   readonly claims: readonly PaperClaim[];
-  /** An earlier version stored it, and the upgrade has not finished, so claims may be missing. */
+  /** It was stored without its owner, and the upgrade has not finished, so claims may be missing. */
   readonly awaitsUpgrade: boolean;
 }
 

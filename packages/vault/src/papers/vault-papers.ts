@@ -111,7 +111,7 @@ export function createVaultPapers(
     async find(subject, readStepIndex) {
       const originals = await listOriginals(subject);
       const taken = originals.slice(0, 1);
-      // Up to version 0.5.0, storing a scan again was the way to give it back to its record.
+      // A scan that was stored again without a noted owner belongs to its record even without a later step.
       for (const later of originals.slice(1))
         if (!readStepIndex || later.storedIndex < (await readStepIndex()) || (await predatesOwners(notaryState, later)))
           taken.push(later);

@@ -1,7 +1,7 @@
 /**
  * The facts that custody statements add to the map of current state (docs/format/custody.md). They give an object's
- * subject from its id without trusting a row, and ensure that only one event counts for each sequence number. Events of
- * the first releases have none.
+ * subject from its id without trusting a row, and ensure that only one event counts for each sequence number. An event
+ * may have no facts.
  */
 import { equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
@@ -16,7 +16,7 @@ const noSecret = new Uint8Array();
 const objectFactName = (id: string): string => `vault object ${id}`;
 const storageFactName = (storageId: string): string => `vault storage ${storageId}`;
 
-/** The value of a first event's sequence fact. Versions up to 0.5.0 noted no owners, and stated zeros. */
+/** The value of a first event's sequence fact. It is zeros if the object's owner was not noted. */
 const ownerNotedValue = new Uint8Array(32).fill(1);
 const sequenceFactOf = (id: string, sequence: number, value = new Uint8Array(32)): StatedFact =>
   nextFactVersion(noSecret, { name: objectFactName(id), version: sequence }, value);
@@ -34,7 +34,7 @@ export function eventFactsOf(id: string, sequence: number, ciphertext?: Cipherte
   return [sequenceFactOf(id, sequence, ownerNotedValue), storageFactOf(ciphertext)];
 }
 
-/** Whether a version up to 0.5.0 stored the object, and so did not note its owner. */
+/** Whether the object was stored without a note of its owner. */
 export async function predatesOwners(
   { log }: NotaryState,
   { id, storedIndex }: Pick<StoredObject, "id" | "storedIndex">,
@@ -43,7 +43,7 @@ export async function predatesOwners(
   return !includesFact(facts, sequenceFactOf(id, 0, ownerNotedValue));
 }
 
-/** @param statedFacts those of the object's first event. The first releases stated none, so any ciphertext fits. */
+/** @param statedFacts those of the object's first event. If it states none, any ciphertext fits. */
 export function isCiphertextStated(
   id: string,
   ciphertext: CiphertextRef,
@@ -81,7 +81,7 @@ export async function findStatedIndexes(
   return { object: object?.index, storage: storage?.index };
 }
 
-/** The entries of an object's events, oldest first. None for an object of the first releases. */
+/** The entries of an object's events, oldest first. None if its events state no facts. */
 export async function listStatedEvents(ownState: NotaryState, id: string): Promise<number[]> {
   const versions = await ownState.factStore(noSecret).listVersionsAfter({ name: objectFactName(id), version: 0 });
   return versions.map(({ index }) => index);

@@ -1,7 +1,7 @@
 /**
  * Derives the objects of one subject from the log. The map lists all custody statements with that subject. A statement
  * has only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts
- * still say which object the event was about. Statements of the first releases have no facts, so their lost event may
+ * still say which object the event was about. If a statement has no facts, its lost event may
  * have been a hold on any object of that subject.
  *
  * All cases share one subject. So a case's events are found by their facts, and no other case is replayed.
@@ -26,7 +26,7 @@ export interface ObjectHistory {
   readonly facts: Proved<ObjectFacts>;
   /** The entry of each event, by its sequence. Grows with later events. */
   readonly entryIndexes: readonly number[];
-  /** The facts about the ciphertext in the object's first statement; undefined for objects of the first releases. */
+  /** The facts about the ciphertext in the object's first statement; undefined if it states none. */
   readonly statedFacts: readonly StatedFact[] | undefined;
 }
 

@@ -43,7 +43,7 @@ export function inheritKnownTables(
     ({ name }) => name,
     (_, name) => name,
   );
-  // A table that an earlier version recorded has only a name.
+  // A known table may lack `at`, and then has only a name.
   for (const nameOf of [qualifiedNameOf, (table: SourceTable) => table.name])
     matchBy(({ at, name }) => (at ? undefined : name), nameOf);
 

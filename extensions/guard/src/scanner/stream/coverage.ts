@@ -23,7 +23,7 @@ export interface CoverageRecord {
   /** The publication's version. `isWhole` says whether it published every kind of change. */
   readonly version: string;
   readonly isWhole: boolean;
-  /** The followed tables, by the guard's names. Undefined if written by an earlier release, which followed all. */
+  /** The followed tables, by the guard's names. If it is absent, all tables were followed. */
   readonly tables?: readonly (readonly [string, TableStamps])[];
 }
 

@@ -117,7 +117,7 @@ function parseRetryAfterMs(retryAfter: string): number {
   return Number.isNaN(waitMs) ? defaultWaitMs : Math.min(Math.max(waitMs, 100), retryDelayMs);
 }
 
-/** The time is in the file, since an enclave's files have none. Earlier versions did not write it. */
+/** The time is in the file, since an enclave's files have none. A file without it counts as outdated. */
 const cacheFileSchema = looseObject({ bytes: v.string(), header: v.string(), cachedAtMs: v.optional(v.number(), 0) });
 type CacheEntry = CollateralResponse & { readonly cachedAtMs: number };
 

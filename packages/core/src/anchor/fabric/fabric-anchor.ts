@@ -31,8 +31,8 @@ const errorCode = "MALFORMED_ANCHOR";
 const maxFabricAnchorLength: number = 1024 * 1024;
 
 /**
- * An anchor of more bytes than this is compressed (`compressToPieces`). Smaller ones stay uncompressed, so that older
- * versions can read them.
+ * An anchor of more bytes than this is compressed (`compressToPieces`). Smaller ones stay uncompressed, since a writer
+ * uses the simplest form that fits (docs/format/versions.md).
  */
 const maxUncompressedLength = 150_000;
 

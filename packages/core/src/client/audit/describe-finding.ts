@@ -63,7 +63,7 @@ export function listRegistersOf(findings: readonly AuditFinding[]): string[] {
 }
 
 /**
- * A finding in a report of an earlier version has no code, and gets a general sentence.
+ * A finding in a stored report may lack its code, and then gets a general sentence.
  * @param profiles give the labels of registers, fields, states and entries. A name that has no label stays as it is.
  */
 export function describeFinding(
@@ -141,7 +141,7 @@ function titleOf({ record, at }: AuditFinding, entry: unknown, { items, phrases 
   return keyText === "" ? item : `${item}: ${keyText}`;
 }
 
-/** What the audit did not check. A report of an earlier version has these only in English. */
+/** What the audit did not check. A report without `notChecked` has these only in English. */
 export function describeLimits(
   { limits, notChecked }: Pick<AuditReport, "limits" | "notChecked">,
   language: Language,

@@ -84,7 +84,7 @@ async function listWithSealedCopies(
       if (subject !== underNumber[0]?.subject)
         candidates.push(...(await source.list({ subject, issuer }, maxLookedUp)));
 
-    // Versions up to 0.6.0 did not name the original, but they derived the printed number from it.
+    // A sealed copy's entry may lack `original`. Its printed number is then derived from the original.
     const isSealedCopy = ({ original, subject, relation }: EntrySummary): boolean =>
       original === undefined ? subject === printedNumberOf(digest) && relation === undefined : original === hash;
     entries.push(...sameContent, ...candidates.filter(isSealedCopy));

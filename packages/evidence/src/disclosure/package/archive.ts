@@ -30,9 +30,9 @@ export interface Archive {
   readonly size: number;
   /** Who made it. */
   readonly by: string;
-  /** Who may download an export, as `ownerKeyOf` gives it. Earlier versions stored only `by`. */
+  /** Who may download an export, as `ownerKeyOf` gives it. A stored export may have only `by`. */
   readonly owner?: string;
-  /** Versions up to 0.5.0 noted none. */
+  /** A stored export may lack it. */
   readonly decision?: DisclosureDecision;
   readonly list: ExhibitList;
   readonly files: readonly ArchiveFile[];

@@ -86,7 +86,7 @@ const commonParameters = {
   }),
   databaseGib: createSizeParameter("the database"),
   notaryDiskGib: createSizeParameter("the notary's data disk"),
-  // Parameter files of earlier versions lack it, and their servers must keep their standby.
+  // A parameter file may lack it, and its server must then keep its standby.
   databaseStandby: stringParameter("For postgresql: a second server that takes over, and is billed like the first.", {
     defaultValue: "yes",
     allowedValues: ["yes", "no"],

@@ -12,7 +12,7 @@ type Row = AccessRow<"credentials">;
 /** The columns that the log vouches for. */
 type LoggedColumns = Omit<Row, "place" | "last_used_at">;
 
-/** A credential as the log has it. The first release logged no hash of a token's secret: `key` is used instead. */
+/** A credential as the log has it. If its action lacks the hash of the token's secret, `key` is used instead. */
 export async function readLoggedCredential(
   notaryState: NotaryState,
   id: string,

@@ -5,7 +5,7 @@ import { accountKindOf, type PrincipalRef } from "../principal.ts";
 export type ActorRecord = Pick<RecordedAction, "who" | "signInMethod" | "actorId" | "entryIndex">;
 
 /**
- * Returns the principal who took the action. Earlier versions recorded no id. Within a kind, only one principal has a
+ * Returns the principal who took the action. An action may lack the actor's id. Within a kind, only one principal has a
  * given name at a time. So the actor of such an action is the last principal who got that name before the action.
  */
 export function actorOf(record: ActorRecord, actions: readonly RecordedAction[]): PrincipalRef {

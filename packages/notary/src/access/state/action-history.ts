@@ -23,7 +23,7 @@ export interface ActionHistory {
   /** The entries whose events are missing from the store. */
   readonly lostEntries: readonly number[];
   /**
-   * The index of the newest missing action that states no facts (the first releases stated none); -1 if there is none.
+   * The index of the newest missing action that states no facts; -1 if there is none.
    * It may have been a revocation. So every earlier token is refused, and every earlier issuer whose row has no seal.
    * Its content is unknown, so it may have revoked anything that was added before it. An action counts as missing here
    * even if it may still be in another notary's folder.
@@ -44,7 +44,8 @@ const pageSize = 500;
 const catchUpExtraRows = 20;
 
 /**
- * @param isShared whether actions of earlier versions may still be in the data folders of other notaries
+ * @param isShared whether actions from before the database was shared may still be in the data folders of other
+ *   notaries
  * @param signedHeads the range of heads that this notary has signed, according to its `notary.mark`
  * @throws as `LogState.read`
  */

@@ -37,7 +37,7 @@ export interface ExpectedToken {
   readonly nameSkeleton: string;
   readonly roles: readonly string[];
   readonly expiresAt: number | undefined;
-  /** The lookup key (a token's hash or a certificate's name); undefined when an earlier version recorded the action. */
+  /** The lookup key (a token's hash or a certificate's name); undefined if the action lacks it. */
   readonly key: string | undefined;
   /** Whether `key` was taken from the row at an upgrade. */
   readonly isKeyBackfilled?: boolean;

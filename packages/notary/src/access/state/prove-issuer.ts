@@ -1,6 +1,6 @@
 /**
  * Checks the stored rows of issuers, and returns the issuers that admission may use. An enrollment is proved by its
- * action, by the row's seal or, for a row of the first releases, by `notary.mark` or a key file. A revocation in the
+ * action, by the row's seal or, for a row without either, by `notary.mark` or a key file. A revocation in the
  * log overrides all of them.
  */
 import { encodeBase64Url, keyThumbprint, parseCoseKey, sha256 } from "@attestry/core";
@@ -111,8 +111,8 @@ export async function readLoggedRevocation(
 }
 
 /**
- * Prefers the row's time if it is close to the action's, because the first releases read the clock once for the action
- * and again for the row.
+ * Prefers the row's time if it is close to the action's, because the clock may have been read once for the action and
+ * again for the row.
  */
 export function reconcileTime(storedTime: number, loggedTime: number | undefined): number {
   return loggedTime === undefined || Math.abs(storedTime - loggedTime) <= maxActionDelaySeconds

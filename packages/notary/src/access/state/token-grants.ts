@@ -11,7 +11,7 @@ export interface TokenGrant {
   readonly maker: NamedPrincipal;
   /**
    * The principal whose rights limit the token: its maker, or whoever it was taken over by or for. A device that
-   * enrolled itself has no owner. A token of an earlier version has no owner either, because its maker may be long
+   * enrolled itself has no owner. A token whose action lacks `owned` has none either, because its maker may be long
    * gone; the exception is a token that the data folder's token made.
    */
   readonly owner: NamedPrincipal | undefined;

@@ -1,5 +1,5 @@
 /**
- * Names the entries that their signers were not entitled to. Earlier versions admitted them. They are not damage: they
+ * Names the entries that their signers were not entitled to, but that the log has admitted. They are not damage: they
  * stay in the log for good, and no repair removes them, so they are listed apart from the findings.
  */
 import { encodeHex, handOverKind, type Statement } from "@attestry/core";

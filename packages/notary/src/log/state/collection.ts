@@ -89,7 +89,9 @@ export interface RowExpectation<Row> {
   readonly row?: Partial<Row>;
   /** For `lost`: the columns for which no copy has a fitting value. */
   readonly unrecoverableColumns?: readonly string[];
-  /** A running, interrupted or earlier notary can leave this difference: it raises no alarm, but the repair acts. */
+  /**
+   * A running or interrupted notary, or an upgrade, can leave this difference: it raises no alarm, but the repair acts.
+   */
   readonly isTolerated?: boolean;
   /** For `absent`: the row may be the only copy of something, so the repair keeps it while anything is lost. */
   readonly mayBeNeeded?: boolean;

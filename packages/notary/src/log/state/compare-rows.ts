@@ -27,8 +27,8 @@ export function isAsExpected({ stored, expected }: RowComparison): boolean {
 }
 
 /**
- * An expected value that is not stored, and is too wide for a database that enforces widths. Earlier versions logged such
- * values without a check.
+ * An expected value that is not stored, and is too wide for a database that enforces widths. A log may have such
+ * values.
  */
 export async function findUnstorable(
   { schema, table }: CollectionDeclaration<object>,

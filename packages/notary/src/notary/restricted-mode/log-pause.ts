@@ -21,8 +21,8 @@ export interface LogPause {
   /** Starts that work if another notary of the database has decided. */
   update(): void;
   /**
-   * Suspends the pause while `work` runs. The upgrade of an earlier version's registers needs this, because those
-   * registers cannot be read until they are upgraded. So does a successor's first entry.
+   * Suspends the pause while `work` runs. A successor's first entry needs this, and so does the upgrade of the
+   * registers' data, which cannot be read before it.
    */
   suspendDuring<T>(work: () => Promise<T>): Promise<T>;
 }

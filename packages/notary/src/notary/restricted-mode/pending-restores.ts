@@ -50,7 +50,7 @@ const gapFactNameOf = (index: number): string => `succession ${index} repeated`;
 
 /** Whether the copy may lack entries, and neither a successor nor a confirmation has settled how it goes on. */
 export function isUndecided({ decision, hasKeptDatabase, isAccessConfirmed }: PendingRestore): boolean {
-  return decision !== "successor" && !hasKeptDatabase && !isAccessConfirmed; // a note of version 0.5 may say "clean-stop"
+  return decision !== "successor" && !hasKeptDatabase && !isAccessConfirmed; // a stored note may say "clean-stop"
 }
 
 /** The fact that an action must state to confirm that the acts of the gap at this index were repeated. */

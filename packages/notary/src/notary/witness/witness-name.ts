@@ -43,7 +43,7 @@ export async function loadWitnessName(givenName: string | undefined, deps: Witne
   return name;
 }
 
-/** Earlier versions stored no name, but their stored checkpoints show it. */
+/** The state may lack the witness's name, but its stored checkpoints show it. */
 function listSigningNames(state: WitnessState, key: PublicKey): string[] {
   return state
     .listOrigins()

@@ -26,7 +26,7 @@ export function isUndrawable(error: unknown): boolean {
   return isAttestryError(error) && undrawableFaults.some((fault) => fault === error.data["fault"]);
 }
 
-/** For a scan that is stored already: a feed has brought it, or an earlier version has taken it for whole. */
+/** For a scan that is stored already: a feed has brought it, or it was taken for whole when it was stored. */
 export function createUndrawableError(number: string | undefined, cause: unknown): AttestryError {
   const message = `The stored image${number === undefined ? "" : ` of ${number}`} cannot be drawn whole, so it is neither shown nor copied. The office keeps the file as it came. Ask the office to scan the paper again.`;
   return new AttestryError("MALFORMED_REQUEST", message, { data: { fault: "undrawable" }, cause });

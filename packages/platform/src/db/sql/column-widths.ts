@@ -51,8 +51,8 @@ async function replayMigrations(schema: DatabaseSchema): Promise<SchemaWidths> {
 
 /**
  * The first of the row's values that its column cannot hold.
- * @param earlierRows a value that one of them has in that column is passed over. Earlier versions stored wider values on
- *   SQLite and PostgreSQL, and such a row must still be able to change.
+ * @param earlierRows a value that one of them has in that column is passed over. A row on SQLite or PostgreSQL may have
+ *   a wider value, and such a row must still be able to change.
  */
 export function findOversized(
   widths: SchemaWidths,

@@ -70,7 +70,10 @@ export async function* readRowPairs(
   }
 }
 
-/** The columns of `values` in which the row has something else. A column that an earlier version lacks is null. */
+/**
+ * The columns of `values` in which the row has something else. A column that the row lacks, as before a migration, is
+ * null.
+ */
 export function differingColumns(row: object, values: object): string[] {
   return Object.entries(values).flatMap(([column, value]) => {
     const stored: unknown = Reflect.get(row, column) ?? null;

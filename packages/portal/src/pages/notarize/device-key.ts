@@ -11,7 +11,7 @@ import type { Session } from "../../session-type.ts";
 import type { DeviceDatabase } from "./device-database.ts";
 
 const algorithm = { name: "ECDSA", namedCurve: "P-256" } as const;
-/** Versions up to 0.5.0 kept one key for the whole browser, and did not note whose it is. */
+/** A browser may have one key that is stored without its owner. */
 const unclaimedId = "own";
 
 /** A client certificate has a name, but no account. */
@@ -41,7 +41,7 @@ export async function findDeviceKey(database: DeviceDatabase, session: Session):
   return stored && toDeviceKey(stored);
 }
 
-/** An earlier version's key, until somebody says that it is theirs. */
+/** The key without an owner, until somebody says that it is theirs. */
 export async function findUnclaimedKey(database: DeviceDatabase): Promise<DeviceKey | undefined> {
   const stored = await database.get<StoredKey>("keys", unclaimedId);
   return stored && toDeviceKey(stored);

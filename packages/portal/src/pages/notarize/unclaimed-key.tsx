@@ -1,4 +1,4 @@
-/** Offers an earlier version's enrolled key to somebody whose own key is not enrolled. */
+/** Offers the browser's enrolled key without an owner to somebody whose own key is not enrolled. */
 import { encodeBase64Url } from "@attestry/core";
 import type { VNode } from "preact";
 import { notary } from "../../notary-api.ts";

@@ -26,7 +26,7 @@ const pageSize = 20;
 
 export function readFields(query: URLSearchParams): SearchFields {
   const fields = Object.fromEntries(fieldNames.map((name) => [name, query.get(name)?.trim() ?? ""]));
-  // Links of earlier versions have the record number in `subject`.
+  // Links in printed QR codes may have the record number in `subject`.
   return {
     ...(fields as Record<keyof SearchFields, string>),
     q: (query.get("q") ?? query.get("subject") ?? "").trim(),

@@ -14,13 +14,13 @@ import { isAncillary } from "./order-status.ts";
 export interface CopiedOrder {
   /** One document may be filed in several orders. */
   readonly number: string;
-  /** The log entry of the order's last step when the copy was issued. Codes up to version 0.6.0 have none. */
+  /** The log entry of the order's last step when the copy was issued. A printed code may lack it. */
   readonly issuedAfter?: number | undefined;
 }
 
 /**
  * The key in a certified copy's code. Its secret is never replaced, so a printed code outlasts the notary's keys.
- * @param order the codes of version 0.5.0 have none
+ * @param order a printed code's key may have been computed without it
  */
 export async function computeOrderKey(
   context: ReadContext,
@@ -36,7 +36,7 @@ export async function computeOrderKey(
 }
 
 /**
- * The orders whose certified copy may have this key. Only a key of version 0.5.0 can fit several.
+ * The orders whose certified copy may have this key. Only a key that was computed without its order can fit several.
  * @param steps those of one register that have the document
  */
 export async function findOrdersOfKey(

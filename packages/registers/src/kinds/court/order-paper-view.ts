@@ -83,7 +83,7 @@ export async function showOrderPaper(
 }
 
 /**
- * A code of version 0.5.0 does not say of which order its copy is. If it fits several, its holder learns only the facts
+ * A code need not say of which order its copy is. If it fits several, its holder learns only the facts
  * on which they agree, and that the standing is unknown if it differs.
  */
 export function withoutOtherOrders(answers: readonly DocumentAnswer[]): readonly DocumentAnswer[] {
@@ -108,8 +108,8 @@ async function seesAllLinks(context: ReadContext, view: RegisterView, { parsedSt
 }
 
 /**
- * No step makes an order expire. But earlier verifiers know an ending only as a step, so an expiry is described to them
- * as a step named `expire`.
+ * No step makes an order expire. But an answer has an ending only as a step, so an expiry is described as a step named
+ * `expire`.
  */
 function describeEnding(context: ReadContext, { force, status, stateStep }: OrderOutcome): PaperStep["ended"] {
   if (force === "full" || force === "pending") return undefined;

@@ -1,6 +1,6 @@
 /**
  * Refuses the steps that would end, shorten or misdate a court's order. The values are encrypted and the day is the
- * agency's, so neither a rule file nor a ledger can say this. It therefore also holds under rules of earlier versions.
+ * agency's, so neither a rule file nor a ledger can say this. It therefore holds whatever a register's rules say.
  */
 
 import {

@@ -84,7 +84,9 @@ export async function findInstrumentFate(
   return { ...listed, ending: { reason: "released", instrument: effect.release, step: ifShown(step, view.grants) } };
 }
 
-/** The members of an answer that tell of later instruments. Earlier verifiers know only `incomplete`. */
+/**
+ * The members of an answer that tell of later instruments. A verifier that skips the others still heeds `incomplete`.
+ */
 function describeFate({
   doubt,
   later = [],

@@ -1,6 +1,6 @@
 /**
  * What an office has withdrawn in its own system, or may have, is withheld from the public (docs/format/feed.md). That is
- * decided at each reading, so it needs no step, and also holds for what an earlier version has fed.
+ * decided at each reading, so it needs no step, and also holds for every step that a feed has ever taken.
  */
 
 import { AttestryError } from "@attestry/core";
@@ -30,7 +30,7 @@ export async function isUnderReview(context: ReadContext, record: RecordState): 
   return (await context.feedFacts?.hasOpenAlarm(register, number)) !== false;
 }
 
-/** The standing of a record under review. Earlier verifiers know only `incomplete`. */
+/** The standing of a record under review. A verifier that skips `isUnderReview` still heeds `incomplete`. */
 export const reviewStanding = { isUnderReview: true, incomplete: true } as const;
 
 /**
@@ -81,8 +81,8 @@ const placeholderPattern = /\b(confiden[tc]ial|redacted|withheld|protected|restr
 export const isPlaceholder = (text: string): boolean => placeholderPattern.test(text);
 
 /**
- * Whether a feed has replaced a value by a placeholder and left `copy` as it was. Version 0.5.0 did that, and so does a
- * step for a record without an image.
+ * Whether a feed has replaced a value by a placeholder and left `copy` as it was. A history may have such a step, for
+ * example for a record without an image.
  */
 export async function hasMaskedValue(
   context: ReadContext,

@@ -1,6 +1,6 @@
 /**
  * A credential's claims of age. Their names are fixed, so that a verifier can ask for them. They are ISO/IEC 18013-5's
- * `age_over_NN`, and not the object `age_equal_or_over`, since released verifiers refuse a claim that is an object.
+ * `age_over_NN`, and not the object `age_equal_or_over`, since the format allows no claim that is an object.
  */
 import type { CredentialClaim, NamedRecord } from "@attestry/core/credential";
 

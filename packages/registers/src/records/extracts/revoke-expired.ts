@@ -53,7 +53,7 @@ async function findEndedPapers(
   if (record === undefined) return undefined;
   if (!hasEnded(rules, record.state))
     return { papers: await findExpiredPapers(context, record, today), ending: { reason: "expired" } };
-  // Up to version 0.4.0, a step that revoked a record without setting a field left its papers in force.
+  // A step that revoked a record without setting a field may have left its papers in force.
   const steps = await reader.readSteps(register, number);
   const versionsBefore = steps.findLastIndex(({ parsedStep }) => rules.steps[parsedStep.name]?.to === record.state);
   const papers = ((await reader.readItem("extracts", register, number)) ?? []).filter(

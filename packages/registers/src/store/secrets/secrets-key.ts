@@ -120,7 +120,7 @@ async function loadKey(
   if (position < 0)
     throw new AttestryError("UNAVAILABLE_KEYS", `The registers' keyring lacks the key of their names. ${hint}`);
   const secrets = createSecrets(store, await keyring.unwrap(wrappedKey, wrapContext), await readEncryptedIdKey(store));
-  // The folder of a notary that missed a replacement by an earlier version brings the replaced key back.
+  // The folder of a notary that missed a replacement may bring the replaced key back.
   if (sharedKeyrings !== undefined && position > 0) await keyring.retire(new Set([wrapperIdOf(wrappedKey)]));
   return { keyring, wrappedKey, secrets };
 }

@@ -24,9 +24,9 @@ export const profileRows: DerivedCollection<AccessRow<"profiles">> = defineDeriv
 
 export interface ProfileStore {
   /**
-   * Until one is set, a register has version 0: that of the template with its name, or an empty one. A register from an
-   * earlier version of Attestry gets the template's new words once it has the template's new rules. A profile that
-   * is saved after that update is returned unchanged.
+   * Until one is set, a register has version 0: that of the template with its name, or an empty one. A register gets
+   * the template's new words once it has the template's new rules. A profile that is saved after that update is
+   * returned unchanged.
    */
   read(register: string): Promise<RegisterProfile>;
   /** The profile in use. It may name steps or fields that the rules no longer have. @throws UNAVAILABLE_MISMATCH */

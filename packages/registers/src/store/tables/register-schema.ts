@@ -83,7 +83,7 @@ export interface RegisterTables {
     time: number;
   };
   follows: { id: string; url: string; time: number };
-  /** `record` is empty if somebody follows a whole register. Only rows of earlier versions have a seal. */
+  /** `record` is empty if somebody follows a whole register. A row may have a seal, but new ones get none. */
   followed: { register: string; record: string; follow: string; after_number: number; seal: string };
   /** While an alert is queued, `sent_at` is 0 and `seal` is empty. */
   deliveries: {

@@ -38,12 +38,9 @@ export interface AuditReport {
   readonly named: readonly AuditFinding[];
   /** What the audit did not or cannot check, as sentences. */
   readonly limits: readonly string[];
-  /** The same, with their codes. Absent in reports of earlier versions. */
+  /** The same, with their codes. A stored report may lack it. */
   readonly notChecked?: readonly AuditLimit[];
-  /**
-   * Stored data that nothing can be checked against, as sentences; also in `limits`. Absent in reports of earlier
-   * versions.
-   */
+  /** Stored data that nothing can be checked against, as sentences; also in `limits`. A stored report may lack it. */
   readonly unknown?: readonly string[];
   /** Why the audit did not finish: a code of the error catalogue, and its meaning. */
   readonly problem?: { readonly code: string; readonly message: string };

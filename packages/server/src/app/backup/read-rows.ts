@@ -1,4 +1,4 @@
-/** Reads a copy's databases directly, since their drivers would migrate those of an earlier version. */
+/** Reads a copy's databases directly, since their drivers would migrate them. */
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";

@@ -63,7 +63,7 @@ export async function requireConfirmation(
   await openWriterNote(notes).write(readWriterState(data));
 }
 
-/** Does not migrate the file, so that an earlier version can still run the copy. */
+/** Does not migrate the file, so that the copy can still serve for a rollback. */
 function clearEmbeddedTables(path: string): void {
   using db = new DatabaseSync(path);
   for (const table of shortLivedTables)

@@ -89,7 +89,7 @@ export function toCheckItem(check: string, found: CheckResult, timeZone = "UTC")
   };
 }
 
-/** Scripts read these facts as `count` and `names`, as the first releases printed them. */
+/** Scripts read these facts as `count` and `names`. */
 function toReleasedMembers({ freeMegabytes, ownerId, hasObjectLock, remedy, ...result }: CheckResult): CheckResult {
   const count = freeMegabytes ?? ownerId ?? (hasObjectLock === undefined ? undefined : Number(hasObjectLock));
   return { ...result, ...(count !== undefined && { count }), ...(remedy !== undefined && { names: [remedy] }) };

@@ -4,7 +4,7 @@ import type { RecordedAction } from "@attestry/notary/internal/access";
 import { differenceConditions, type LogDifference } from "@attestry/notary/internal/witness";
 
 export interface FormerPartnerRecord {
-  /** The last checkpoint that this office cosigned. Versions up to 0.5.0 did not record it at the end. */
+  /** The last checkpoint that this office cosigned. An ended pairing's record may lack it. */
   readonly cosigned?: string | undefined;
   /** The difference of which the administrator has yet to take note. */
   readonly open?: LogDifference | undefined;

@@ -44,7 +44,7 @@ export function createDesign(rules: string, profile: string): Design {
   const copy: Design = JSON.parse(JSON.stringify(design));
   pruneProfile(copy.profile, parseRules(rules));
   for (const field of Object.keys(copy.rules.fields)) copy.profile.fields[field] ??= createBlankField();
-  // Up to 0.3.0, a field that was added to a counter was left out of its correction.
+  // A field that was added to a counter may be missing from its correction.
   for (const field of hasCounter(copy.profile) ? (copy.profile.steps["record"]?.fields ?? []) : [])
     if (!counterFields.includes(field)) askFor(copy, "correct-index", field);
   return copy;

@@ -1,4 +1,4 @@
-/** The offer of a template's new rules to a register from an earlier version of Attestry. */
+/** The offer of a template's new rules to a register that lacks them. */
 import type { RulesProposal, RulesUpdate } from "@attestry/core/client";
 import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules, type Rules } from "@attestry/core/register";

@@ -16,7 +16,7 @@ export interface Snapshot {
   /** The version of the program that made it. */
   readonly version: string;
   readonly origin: string;
-  /** Absent before version 0.6. */
+  /** A snapshot may lack it. */
   readonly writer?: SnapshotWriter;
   readonly treeSize: number;
   /** The log's root hash, in hexadecimal. */

@@ -176,7 +176,7 @@ async function importTimeStampKeys(deps: SigningKeysDeps, files: KeyFiles): Prom
     ? await readPrivateFile(pathOf(certificatesName))
     : undefined;
   if (ownCertificates === certificates) return;
-  // Notaries of earlier versions may each have had an authority, and its stamps need its root.
+  // Each notary may have had an authority of its own, and its stamps need its root.
   if (ownCertificates !== undefined && !Object.values(otherFiles).includes(ownCertificates))
     await replacePrivateFile(pathOf(`tsa-other-${digestOf(ownCertificates).slice(0, 8)}.crt`), ownCertificates);
   for (const name of [certificatesName, ...timeStampKeyNames]) await rm(pathOf(name), { force: true });

@@ -33,7 +33,7 @@ const maxUndoSteps = 200;
 const saveDelayMs = 500;
 const retryDelayMs = 5000;
 
-/** A draft that version 0.3.0 left in this browser moves to the notary. @throws USAGE for a draft of a later version */
+/** A draft that is stored in this browser moves to the notary. @throws USAGE for a draft of a later version */
 export async function loadDraft(client: RedactionClient, objectId: string): Promise<LoadedDraft> {
   const key = `attestry-redaction-${objectId}`;
   const stored = await client.readDraft();
