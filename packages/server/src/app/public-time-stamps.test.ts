@@ -106,8 +106,6 @@ test("the public authorities' roots are those whose fingerprints the manual list
   const fingerprints = listPublicAuthorities().flatMap(({ roots }) => roots.map((root) => encodeHex(sha256(root))));
   assert.deepEqual(fingerprints, [
     "552f7bdcf1a7af9e6ce672017f4f12abf77240c78e761ac203d1d9d20ac89988",
-    "3e9099b5015e8f486c00bcea9d111ee721faba355a89bcf1df69561e3dc6325c",
     "4941b001b8a97e961b7817c9d9e960ec4b056bfc915a8c1aabf6ef6b3ac046a5",
-    "e793c9b02fd8aa13e21c31228accb08119643b749c898964b1746d46c3d4cbd2",
   ]);
 });

@@ -2,7 +2,7 @@
 import { encodeUtf8, parseCertificateFile } from "@attestry/core";
 import { authorityIdOf } from "@attestry/core/internal/trust-signers";
 import type { LedgerConfig } from "./ledger-config.ts";
-import { digiCertRoots, sectigoRoots } from "./public-authority-roots.ts";
+import { digiCertRoot, sectigoRoot } from "./public-authority-roots.ts";
 import { timeStampAuthority } from "./time-stamps.ts";
 
 export interface PublicAuthority {
@@ -23,8 +23,8 @@ const pace = { minPauseMs: 60_000, everyMs: 300_000 };
 export function listPublicAuthorities(): PublicAuthority[] {
   const parseRoots = (pem: string): Uint8Array[] => parseCertificateFile(encodeUtf8(pem));
   return [
-    { organization: "DigiCert", url: "http://timestamp.digicert.com", roots: parseRoots(digiCertRoots), ...pace },
-    { organization: "Sectigo", url: "http://timestamp.sectigo.com", roots: parseRoots(sectigoRoots), ...pace },
+    { organization: "DigiCert", url: "http://timestamp.digicert.com", roots: parseRoots(digiCertRoot), ...pace },
+    { organization: "Sectigo", url: "http://timestamp.sectigo.com", roots: parseRoots(sectigoRoot), ...pace },
   ];
 }
 
