@@ -252,7 +252,7 @@ async function findEntries(send: Send, query: EntryQuery): Promise<EntryPage> {
   throw new AttestryError("UNAVAILABLE_SERVER", "The server did not finish the search.");
 }
 
-/** Fetches the issuers. A notary that is behind refuses, and is then asked again with `behind=accepted`. */
+/** Fetches the issuers. A notary of 0.7.0 that is behind refuses, and is then asked again with `behind=accepted`. */
 async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
   const members = { issuer: v.optional(v.string()), kind: v.string(), thumbprint: v.string() };
   const get = (path: string): Promise<EnrolledIssuer[]> => getList(send, path, "issuers", members);

@@ -116,8 +116,8 @@ test("an older copy reports the revocations that it has, but never says that an 
   const context = { pins: { list: () => [], add() {} }, reach: () => reachNotary({ url: old.url }) };
   const found = await judge({ digest: parseProofFile(lost).statement.digest }, context);
   assert.deepEqual([found.outcome, found.obstacle], ["incomplete", "behind"]);
-  // The list of issuers is refused too, since older verifiers call an entry current only if they get that list.
-  const paths = ["/v1/entries/1/status", "/v1/record-status?register=land&record=1", "/v1/issuers"];
+  const paths = ["/v1/entries/1/status", "/v1/record-status?register=land&record=1"];
   for (const path of paths) assert.equal((await old.fetch(path)).status, 503, path);
-  assert.equal((await old.fetch("/v1/issuers?behind=accepted")).status, 200);
+  const issuers = await old.fetch("/v1/issuers");
+  assert.deepEqual([issuers.status, issuers.headers.has("x-attestry-behind")], [200, true]);
 });

@@ -15,7 +15,7 @@ export async function issuerRoutes(app: FastifyInstance, { notary, access }: Acc
   const toJson = (issuer: ListedIssuer): IssuerJson => toIssuerJson(issuer, access?.notaryIssuer.name);
   const enrollment = access?.enrollment ?? createUnloggedEnrollment(issuers);
   app.get("/v1/issuers", {
-    config: { limit: commonLimits.general, whileClosed: "served", whileBehind: "refuses-older-verifiers" },
+    config: { limit: commonLimits.general, whileClosed: "served", whileBehind: "asks-ledgers-first" },
     schema: {
       summary: "List enrolled issuers, including revoked ones",
       response: { 200: issuerList },
