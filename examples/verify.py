@@ -1530,7 +1530,7 @@ class Seal:
             pass  # it does not fit
 
     def is_upgrade_notice(self) -> bool:
-        """versions.md: a seal that is there only to stop verifiers up to 0.3.0."""
+        """versions.md: a seal without a receipt, which is no source of a certified copy."""
         subject = "(check this file with Attestry 0.4.0 or later)"
         if subject.encode() not in self.proof or not is_readable(Proof, self.proof):
             return False

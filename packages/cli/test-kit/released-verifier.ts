@@ -2,7 +2,16 @@
 import { execFile, execFileSync } from "node:child_process";
 import { mkdirSync } from "node:fs";
 import { basename, join } from "node:path";
+import { findSamples } from "../../core/test-kit/samples.ts";
 import { environment, type Json } from "./program.ts";
+
+const releases = findSamples("released");
+
+/** The packages of the oldest safe verifier (SECURITY.md), and of every later release. */
+export const safeReleases = {
+  skip: releases.skip,
+  list: (): string[] => releases.list().filter((archive) => !/^attestry-0\.[1-6]\./.test(basename(archive))),
+};
 
 /** By each path: the verdicts of the file, or of all that is in it. */
 export type Verdicts = Record<string, string>;

@@ -2,7 +2,6 @@
 
 export { beginsLikePdf, headerSearchBytes } from "./document/pdf-search.ts";
 export { listSeals } from "./document/sealed-pdf.ts";
-export { upgradeNoticeSubject } from "./document/upgrade-notice.ts";
 export {
   auditReportSubject,
   authorSubjects,

@@ -4,16 +4,14 @@ import { basename } from "node:path";
 import { test } from "node:test";
 import { createCounterClient } from "@attestry/core/client";
 import { run, temporaryHome } from "../../../../packages/cli/test-kit/program.ts";
-import { installVerifier } from "../../../../packages/cli/test-kit/released-verifier.ts";
-import { findSamples } from "../../../../packages/core/test-kit/samples.ts";
+import { installVerifier, safeReleases } from "../../../../packages/cli/test-kit/released-verifier.ts";
 import { browardExport, browardMapping, startFeedOffice, tiffOf, writeExport } from "../../test-kit/server/feeds.ts";
 
-const releases = findSamples("released");
 const register = "instruments";
 
 for (const publishes of ["records", "proofs"] as const)
   test(`released verifiers accept the image, copy and extract of a feed of ${publishes}`, {
-    skip: releases.skip,
+    skip: safeReleases.skip,
   }, async (t) => {
     const home = temporaryHome(t);
     const { server, staff, registrarToken, setUp, deliver } = await startFeedOffice(t);
@@ -45,7 +43,7 @@ for (const publishes of ["records", "proofs"] as const)
       assert.notEqual(code, 0, name);
       if (publishes === "records") assert.match(stdout, /under\s+review/, name);
     }
-    for (const archive of releases.list()) {
+    for (const archive of safeReleases.list()) {
       const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
       assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
     }

@@ -74,7 +74,7 @@ const notes: readonly string[] = [
   "With --manifest, give a --reason if you removed or changed a file. --store does not store the manifest. To start " +
     "another case from a copy of the folder, first delete the copy's manifest and its proof.",
   'If a BagIt bag\'s own manifests list the proofs, update them after "proof refresh" or "renew".',
-  "A card's PIN is tried only once. RSA keys cannot sign in registers, and Attestry 0.1.0 cannot verify them.",
+  "A card's PIN is tried only once. RSA keys cannot sign in registers.",
 ];
 
 export function configure(command: Command): void {

@@ -5,14 +5,11 @@ import { mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import { findSamples } from "../../../core/test-kit/samples.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noGeth } from "../../../ledger/test-kit/geth.ts";
 import { awaitLedger, moveTitle, partiesOfSale } from "../../../registers/test-kit/register-sale.ts";
 import { type Json, run, runJson, type Scope, startNotary, temporaryHome } from "../../test-kit/program.ts";
-import { installVerifier } from "../../test-kit/released-verifier.ts";
-
-const releases = findSamples("released");
+import { installVerifier, safeReleases } from "../../test-kit/released-verifier.ts";
 
 test("a title is confirmed by the other members, and a node tells of its sale while the notary is stopped", {
   skip: noGeth,
@@ -101,10 +98,14 @@ test("a title is confirmed by the other members, and a node tells of its sale wh
   assert.equal(sold.values[0].verdict, "superseded");
   assert.deepEqual(sold.values[0].standing, { state: "ended", reason: "replaced" });
 
-  await t.test("released verifiers read the trust file, and verify the extracts", { skip: releases.skip }, async () => {
-    for (const archive of releases.list()) {
-      const verdicts = await installVerifier(archive, home)(["ana.pdf", "ben.pdf"], "--offline");
-      assert.deepEqual(verdicts, { "ana.pdf": "verified", "ben.pdf": "verified" }, archive);
-    }
-  });
+  await t.test(
+    "released verifiers read the trust file, and verify the extracts",
+    { skip: safeReleases.skip },
+    async () => {
+      for (const archive of safeReleases.list()) {
+        const verdicts = await installVerifier(archive, home)(["ana.pdf", "ben.pdf"], "--offline");
+        assert.deepEqual(verdicts, { "ana.pdf": "verified", "ben.pdf": "verified" }, archive);
+      }
+    },
+  );
 });

@@ -13,7 +13,7 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
     return stdout + stderr;
   };
   assert.match(await register("new dogs"), /no template "dogs".*instruments, licenses, marriages\./);
-  assert.match(await register("new dogs --template licenses --out dogs"), /before version 0\.3.*must\s+upgrade/s);
+  assert.match(await register("new dogs --template licenses --out dogs"), /Wrote/);
   assert.match(await register("new dogs --template licences --out dogs"), /may have your changes/); // the name in 0.3.0
   const page = readFileSync(join(import.meta.dirname, "../../../../docs/registers/make-a-register.md"), "utf8");
   const edits = Array.from(page.matchAll(/```json\n(.*?)```/gs), ([, members]) => JSON.parse(`{${members}}`));
@@ -35,7 +35,7 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
   await run(["key", "new", "--out", "ben.pem", "--no-passphrase"], { home });
   assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem"), /on D2: waiting/);
 
-  // Released verifiers refuse a member that they do not know, so one that only states the default stays out of the log.
+  // A member that only states the default stays out of the log.
   await register("rules land --out land.json");
   assert.match(readFileSync(join(home, "land.json"), "utf8"), /"visibility"/);
   assert.match(await register("rules land --propose land.json"), /^(?!.*Earlier).*is in force/s);

@@ -28,7 +28,7 @@ import {
   createRoleClient,
   type RegisterOptions,
 } from "./register-client.ts";
-import { adminTokenDescription, warnIfVerifiersNeedUpgrade } from "./rules-command.ts";
+import { adminTokenDescription } from "./rules-command.ts";
 
 interface Options extends RegisterOptions {
   readonly out?: string;
@@ -129,7 +129,6 @@ async function makeRegister(register: string, options: Options, output: Output):
     throw new AttestryError("USAGE", `The rule file is for "${rules.register}". Set its "register" to "${register}".`);
   checkProfile(profile, rules);
   printFields(rules, profile, options.lang, output);
-  warnIfVerifiersNeedUpgrade(texts.rules, undefined, output);
   if (out !== undefined) writeFolder(out, texts, output);
   if (options.preview !== undefined) await writePreview(texts, options, output);
   if (out !== undefined || options.preview !== undefined) {

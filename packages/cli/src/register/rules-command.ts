@@ -1,8 +1,7 @@
 /** `attestry register rules`: shows and changes a register's rules. */
 import { AttestryError } from "@attestry/core";
-import { fallbackIf, hasCode, ifValid } from "@attestry/core/internal/fallback";
+import { ifValid } from "@attestry/core/internal/fallback";
 import { parseRulesOf } from "@attestry/core/internal/proposal";
-import { needsNewVerifier } from "@attestry/core/internal/register";
 import { locksItself, parseRules, type RegisterParty, type Rules, withAdditions } from "@attestry/core/register";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
@@ -61,14 +60,6 @@ export function checkAmendable(rules: Pick<Rules, "amend" | "officials">, output
   output.note(sanitize(`WARNING: ${problem}`));
 }
 
-/** @param currentRules the rule file in force, if the register exists */
-export function warnIfVerifiersNeedUpgrade(rules: string, currentRules: string | undefined, output: Output): void {
-  if (!needsNewVerifier(rules) || (currentRules !== undefined && needsNewVerifier(currentRules))) return;
-  output.note(
-    "Attestry before version 0.3 does not know these rules, and calls extracts under them invalid. Anyone who verifies with such a version must upgrade it.",
-  );
-}
-
 async function changeRules(
   command: Command,
   register: string,
@@ -80,10 +71,6 @@ async function changeRules(
   if (options.propose !== undefined) {
     const text = readText(options.propose);
     checkAmendable(parseRules(text), output);
-    const currentRules = await createReaderClient(options)
-      .rules(register)
-      .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-    warnIfVerifiersNeedUpgrade(text, currentRules?.text, output);
     return printChange(
       register,
       await createRoleClient(options, adminTokenDescription).proposeRules(register, text),
@@ -124,9 +111,8 @@ async function changeRules(
 
 async function proposeUpdate(register: string, options: RulesOptions, output: Output): Promise<ExitCode> {
   const client = createRoleClient(options, adminTokenDescription);
-  const [inForce, update] = await Promise.all([client.rules(register), client.rulesUpdate(register)]);
+  const update = await client.rulesUpdate(register);
   if (update === undefined) return proposeRemovedRules(register, options, output);
-  warnIfVerifiersNeedUpgrade(update.text ?? inForce.text, inForce.text, output);
   for (const { en } of update.changes) output.line(sanitize(en));
   for (const path of update.kept) output.line(`Your own rule stays: ${sanitize(path.join("."))}`);
   return printChange(register, await client.proposeRulesUpdate(register), output);
@@ -141,7 +127,6 @@ async function proposeRemovedRules(register: string, options: RulesOptions, outp
   const inForce = await client.rules(register);
   const text = withAdditions(inForce.text, shippedRules);
   const hasAdditions = parseRules(text).draft !== parseRules(inForce.text).draft;
-  warnIfVerifiersNeedUpgrade(text, inForce.text, output);
   if (!hasAdditions) output.line("The rules have all that this version of Attestry ships.");
   return printChange(register, hasAdditions ? await client.proposeRules(register, text) : { inForce }, output);
 }

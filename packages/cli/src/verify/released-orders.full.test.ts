@@ -3,17 +3,14 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import { test } from "node:test";
-import { findSamples } from "../../../core/test-kit/samples.ts";
 import { countyAt, createPeople, opening, populate } from "../../../registers/test-kit/county.ts";
 import { caption, openCourt, register } from "../../../registers/test-kit/court.ts";
 import { hashOf } from "../../../registers/test-kit/register.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
-import { installVerifier } from "../../test-kit/released-verifier.ts";
+import { installVerifier, safeReleases } from "../../test-kit/released-verifier.ts";
 
-const releases = findSamples("released");
-
-test("released verifiers call no paper of a court's order invalid", { skip: releases.skip }, async (t) => {
+test("released verifiers call no paper of a court's order invalid", { skip: safeReleases.skip }, async (t) => {
   const home = temporaryHome(t);
   const server = await startTestServer(t);
   const [county, people] = [countyAt(server), createPeople()];
@@ -59,7 +56,7 @@ test("released verifiers call no paper of a court's order invalid", { skip: rele
   });
   assert.equal(made.code, 0, made.stderr);
   const names = Object.keys(papers);
-  for (const archive of releases.list()) {
+  for (const archive of safeReleases.list()) {
     const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
     assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
   }

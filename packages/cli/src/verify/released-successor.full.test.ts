@@ -12,12 +12,11 @@ import { awaitCosigned, createOffices, recordDeed, restoreOffice } from "../../.
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { pairOffices, startOffice } from "../../../server/test-kit/pairing.ts";
 import { environment, run } from "../../test-kit/program.ts";
-import { installVerifier } from "../../test-kit/released-verifier.ts";
-
-const releases = findSamples("released");
+import { installProgram } from "../../test-kit/released-program.ts";
+import { installVerifier, safeReleases } from "../../test-kit/released-verifier.ts";
 
 test("released programs accept a proof with inherited evidence, and a mirror keeps that evidence", {
-  skip: releases.skip,
+  skip: safeReleases.skip,
 }, async (t) => {
   const home = temporaryFolder(t);
   let { alder, birch, passDays } = await createOffices(t);
@@ -31,12 +30,13 @@ test("released programs accept a proof with inherited evidence, and a mirror kee
   const files = { "deed.txt": "Lot 7", "deed.txt.proof": proof, "copy.txt": "Lot 7" };
   for (const [name, content] of Object.entries(files)) await writeFile(join(home, name), content);
   await writeFile(join(home, "trust.json"), await (await alder.fetch("/trust.json")).text());
-  for (const archive of releases.list())
+  for (const archive of safeReleases.list())
     assert.deepEqual(await installVerifier(archive, home)(["deed.txt"], "--offline"), { "deed.txt": "verified" });
 
   const mirror = ["mirror", alder.url, "--to", "site"];
-  const released = join(home, "attestry-0.5.0/package/dist/start.js");
-  await promisify(execFile)(process.execPath, [released, ...mirror], { cwd: home, env: environment({ home }) });
+  // The mirror's first files are by a release that did not know inherited evidence.
+  const released = installProgram(findSamples("released/d8120070/attestry-0.5.0.tgz").path(), home);
+  await promisify(execFile)(released, mirror, { cwd: home, env: environment({ home }) });
   await recordDeed(alder, "Lot 8");
   const copied = await run(mirror, { home });
   assert.equal(copied.code, 0, copied.stderr);
@@ -53,7 +53,7 @@ test("released programs accept a proof with inherited evidence, and a mirror kee
 });
 
 test("released programs accept a trust file in which a restored partner's two names share one vote", {
-  skip: releases.skip,
+  skip: safeReleases.skip,
 }, async (t) => {
   const home = temporaryFolder(t);
   const { alder, birch } = await createOffices(t);
@@ -78,6 +78,6 @@ test("released programs accept a trust file in which a restored partner's two na
   assert.deepEqual({ threshold, votes: members.length }, { threshold: 2, votes: 2 });
   await writeFile(join(home, "trust.json"), trust);
   const expected = { "before.txt": "verified", "after.txt": "verified" };
-  for (const archive of releases.list())
+  for (const archive of safeReleases.list())
     assert.deepEqual(await installVerifier(archive, home)(Object.keys(expected), "--offline"), expected);
 });

@@ -1,5 +1,5 @@
-// Banks keep a verifier for years. What today's notary issues must get the right verdict from every released one, or
-// `incomplete`, with today's trust file. The released packages are too large for the repository.
+// Banks keep a verifier for years. What today's notary issues must get the right verdict from every safe release,
+// with today's trust file. The released packages are too large for the repository.
 import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { basename, join } from "node:path";
@@ -18,41 +18,26 @@ import {
 import { draftText } from "../../../core/test-kit/drafted-trust.ts";
 import { addressOf, testLedger, validatorKey, withCliqueBlocks } from "../../../core/test-kit/ledger.ts";
 import { testLog, testSigner } from "../../../core/test-kit/log.ts";
-import { findSamples } from "../../../core/test-kit/samples.ts";
 import { buildIfNeeded } from "../../../portal/build.ts";
 import { issueDocuments } from "../../test-kit/issue-documents.ts";
 import { startNotary, temporaryHome } from "../../test-kit/program.ts";
-import { installVerifier, type Verdicts } from "../../test-kit/released-verifier.ts";
+import { installVerifier, safeReleases, type Verdicts } from "../../test-kit/released-verifier.ts";
 
-const releases = findSamples("released");
-const { skip } = releases;
+const { skip } = safeReleases;
 
 const each = (paths: readonly string[], verdict: string): Verdicts =>
   Object.fromEntries(paths.map((path) => [path, verdict]));
-
-/**
- * What a release must call `incomplete`. That would be safe for every document, but only a copy that has lost its
- * source's seal needs more than the oldest form.
- */
-const tooNewPathsByPackage: Readonly<Record<string, readonly string[]>> = {
-  "attestry-0.3.0.tgz": ["permit-pictures.pdf"],
-};
 
 test("released verifiers give today's documents their verdict, with today's trust file", { skip }, async (t) => {
   await buildIfNeeded(); // a court package has the verifying page
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
   const { genuine, outdated, struck, revokePermits } = await issueDocuments(t, notary, home);
-  const verifiers = releases.list().map((archive) => [basename(archive), installVerifier(archive, home)] as const);
+  const verifiers = safeReleases.list().map((archive) => [basename(archive), installVerifier(archive, home)] as const);
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
       const found = await verify(Object.keys(expected), ...options);
-      const tooNewPaths = (tooNewPathsByPackage[name] ?? []).filter((path) => path in expected);
-      assert.deepEqual(
-        found,
-        { ...expected, ...each(tooNewPaths, "incomplete") },
-        `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`,
-      );
+      assert.deepEqual(found, expected, `${name} ${options.join(" ")}: ${JSON.stringify(found, undefined, 1)}`);
     }
   };
   const expected = {
@@ -101,7 +86,7 @@ test("released verifiers accept a trust file with a ledger, also when its valida
   };
   const runBy = [{ organization: "Court", signers: validators }];
   writeFileSync(join(home, "trust.json"), await draftText({ ledgers: [ledger], runBy }, {}, log));
-  for (const archive of releases.list()) {
+  for (const archive of safeReleases.list()) {
     const verdicts = await installVerifier(archive, home)(Object.keys(anchorByFile), "--offline");
     assert.deepEqual(verdicts, { qbft: "verified", joined: "verified", clique: "verified" }, archive);
   }

@@ -1,6 +1,6 @@
 /**
- * A seal without a receipt, which makes verifiers up to 0.3.0 say `incomplete` and print its subject. It stands in for
- * a critical addition, which they would call `invalid` (docs/format/versions.md). Later verifiers pass over it.
+ * A certified copy may have an upgrade notice: a seal without a receipt, by a key that was thrown away. It is no source
+ * of the copy, so a verifier skips it (docs/format/versions.md).
  */
 import { ifValid } from "../fallback.ts";
 import { parseProofFile } from "../statement/proof-file.ts";

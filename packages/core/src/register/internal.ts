@@ -57,7 +57,6 @@ export { findLosers, mayRename } from "./find-losers.ts";
 export { isHidingStep } from "./hiding-steps.ts";
 export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
-export { needsNewVerifier } from "./needs-new-verifier.ts";
 export {
   type CountRange,
   findLostRange,

@@ -66,7 +66,7 @@ export const headerLabels = {
    * private-use integer, since older versions ignore unknown integers, and refuse unknown names.
    */
   history: -70_001,
-  /** In place of `history`, if a step sets parcels. Verifiers up to 0.3.0 would call such a history invalid. */
+  /** An extract in which a step sets parcels may have its history here, in place of `history`. */
   newerHistory: -70_006,
   /** Beside a history, on a Clique chain: the blocks after that of its ledger's proof. Older versions ignore them. */
   ledgerHeaders: -70_004,

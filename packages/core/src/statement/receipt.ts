@@ -150,7 +150,7 @@ export function withInheritedReceipts(receipts: readonly Receipt[]): Receipt[] {
 
 function addTreeEvidence(unprotected: CborMap, evidence: TreeEvidence): void {
   const { checkpoint, receiptKey, keyChanges, anchors, timeStamps, inherited } = evidence;
-  // Verifiers up to 0.6.0 take any log with the agency's keys for its successor, so a rehearsal's proofs omit the keys.
+  // A rehearsal's proofs omit the log's keys, so that they cannot be verified by themselves.
   const verifierKeys = evidence.verifierKeys?.filter((key) => !isRehearsalOrigin(key.slice(0, key.indexOf("+"))));
   if (receiptKey) unprotected.set(headerLabels.kccs, encodeKccs(receiptKey));
   if (checkpoint) unprotected.set(headerLabels.checkpoint, checkpoint);

@@ -18,7 +18,7 @@ export interface Evidence {
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
-  /** Whether `history` has a step that sets parcels, and so goes under a label that older verifiers skip. */
+  /** Whether `history` was read from the label `newerHistory`. It is written back under the same label. */
   readonly isNewerHistory?: boolean;
   /** Beside `history`, on a Clique chain: the headers by which the other validators agreed to its ledger's block. */
   readonly ledgerHeaders?: readonly Uint8Array[] | undefined;

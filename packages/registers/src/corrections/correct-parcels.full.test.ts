@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { parseProofFile, sha256, verify } from "@attestry/core";
+import { sha256, verify } from "@attestry/core";
 import type { ApplicationState, MistakeCorrection } from "@attestry/core/client";
 import type { Change, Parcel } from "@attestry/core/register";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
@@ -59,11 +59,10 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
     ...(await admin.find("land", { parcel })),
     ...(await admin.search("land", parcel)).map(({ number }) => number),
   ];
-  async function checkExtract(number: string, isNewerHistory?: true): Promise<void> {
+  async function checkExtract(number: string): Promise<void> {
     const { pdf, proof } = await admin.extract("land", number);
     const { verdict, checks } = await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) });
     assert.equal(verdict, "verified", JSON.stringify(checks));
-    assert.equal(parseProofFile(proof).evidence.isNewerHistory, isNewerHistory);
   }
   const assertRegistered = ({ state, message }: ApplicationState) => assert.equal(state, "registered", message);
 
@@ -80,7 +79,7 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
       ["P7, 50 m²", "P1, 500 m²"],
     );
     assert.deepEqual([await titlesOf("P1"), await titlesOf("P7")], [["1", "1"], []]);
-    await checkExtract("1", true);
+    await checkExtract("1");
 
     await importTitle("7", { number: "P7" });
     assert.equal((await correct("7", { parcels })).reason, "PARCEL");
@@ -101,7 +100,7 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
     const waiting = await correct("2", { parcels: [{ number: "P2", area: 200 }] });
     assert.deepEqual(new Set(waiting.missing?.map(({ party }) => party)), new Set([owner.party, lender.party]));
     assertRegistered(await approve(waiting, owner, lender));
-    await checkExtract("2", true);
+    await checkExtract("2");
   });
 
   await t.test("a split depends on the parcels, and can be undone and made again", async () => {
@@ -127,7 +126,7 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
   await t.test("a title takes the parcel that its sibling had by mistake", async () => {
     assertRegistered(await correct("3c", { parcels: [{ number: "P3-2", area: 15 }] }, owner));
     assertRegistered(await correct("3d", { parcels: [{ number: "P3-0", area: 15 }] }, owner));
-    await checkExtract("3d", true);
+    await checkExtract("3d");
   });
 
   await server.close();

@@ -1,17 +1,7 @@
 /** Finds the sealed documents that a scan is or was made from, so that its copy can name them. */
-import { generateKeyPairSync } from "node:crypto";
-import {
-  equalBytes,
-  keyThumbprint,
-  parseProofFile,
-  sealPdf,
-  sha256,
-  signStatement,
-  thumbprintUri,
-} from "@attestry/core";
+import { equalBytes, parseProofFile, sha256 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
-import { type CopySource, listSeals, upgradeNoticeSubject } from "@attestry/core/internal/proofs";
-import { createThreadSigner } from "@attestry/platform/internal/keys";
+import { type CopySource, listSeals } from "@attestry/core/internal/proofs";
 
 /**
  * The seals are not verified here, since verifiers check each entry that a copy names. The hash of another log's
@@ -28,17 +18,4 @@ export function findCopySources(scan: Uint8Array, origin: string): CopySource[] 
     if (receipt === undefined) return ["elsewhere"];
     return [{ index: receipt.index, digest, sealedDigest: sha256(scan.subarray(from, endOffset)) }];
   });
-}
-
-/**
- * Verifiers up to 0.3.0 do not follow a source that is only named, and would call the copy verified after that source
- * was revoked. So a copy that has lost its seals gets a notice that stops them.
- */
-export async function withUpgradeNotice(copy: Uint8Array, sources: readonly CopySource[]): Promise<Uint8Array> {
-  if (sources.every((source) => source === "elsewhere") || listSeals(copy)?.length !== 0) return copy;
-  // The key is thrown away: anybody could register a statement by the notary's key, which would silence the notice.
-  const signer = createThreadSigner(generateKeyPairSync("ec", { namedCurve: "P-256" }).privateKey);
-  const issuer = thumbprintUri(keyThumbprint(signer.publicKey));
-  const claims = { issuer, subject: upgradeNoticeSubject, digest: sha256(copy), issuedAt: undefined };
-  return sealPdf(copy, await signStatement(claims, signer));
 }

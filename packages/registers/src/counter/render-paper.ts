@@ -13,7 +13,7 @@ import { type CertificateLanguage, officeLanguage } from "@attestry/notary/inter
 import { createScanError, type ParsedScan } from "@attestry/notary/internal/scans";
 import { parseStoredJson } from "@attestry/platform/internal/system";
 import { publicVoidSubjects, revokeAsVoid } from "../records/voiding-order.ts";
-import { findCopySources, withUpgradeNotice } from "./copy-sources.ts";
+import { findCopySources } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
 import { describeReceipt, type IndexLine } from "./describe-receipt.ts";
@@ -86,7 +86,7 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
     (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw())) ?? {};
   if (stampedPdf === undefined) throw createScanError("damaged");
   const sources = findCopySources(receivedScan.pdf, notary.origin);
-  const signedPdf = await notary.signPdf(await withUpgradeNotice(stampedPdf, sources));
+  const signedPdf = await notary.signPdf(stampedPdf);
   const digest = sha256(signedPdf);
   const also = [
     ...copySubjects(digest, sources),

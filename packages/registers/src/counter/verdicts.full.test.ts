@@ -184,8 +184,8 @@ test("a recorded or copied paper", async (t) => {
       assert.deepEqual([(await judge(permit)).verdict, (await judge(copy)).verdict], ["revoked", "revoked"]);
     });
 
-  await t.test("stops verifiers that cannot follow its source, if it is made of pictures", async () => {
-    const original = await paper("Permit, for an old verifier", "secret");
+  await t.test("has only its own seal, if it is made of pictures", async () => {
+    const original = await paper("Permit, with a hidden area", "secret");
     const permit = sealPdf(original, await notarize(original));
     const copyOf = async (file: Uint8Array, more = {}) =>
       office.clerk.paper(await record(file, more), "certified-copy");
@@ -194,7 +194,7 @@ test("a recorded or copied paper", async (t) => {
     const plainCopy = await copyOf(await paper("Never sealed", "secret"), { hidden: [secretArea] });
     const other = await paper("Permit, with its seal inside");
     const wholeCopy = await copyOf(sealPdf(other, await notarize(other)));
-    assert.deepEqual([copy, plainCopy, wholeCopy].map(sealCount), [2, 1, 2]);
+    assert.deepEqual([copy, plainCopy, wholeCopy].map(sealCount), [1, 1, 2]);
     for (const file of [copy, await copyOf(copy)]) {
       const { verdict, unchecked, seals = [] } = await judge(file);
       assert.deepEqual([verdict, unchecked], ["verified", undefined]);

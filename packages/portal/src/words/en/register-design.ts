@@ -139,8 +139,6 @@ export const words = {
     form: "The form",
     step: "Change type",
     stamp: "The stamp and the fees",
-    oldVerifiersWarning:
-      "Attestry before version 0.3 does not know these rules, and calls this register’s extracts invalid. This site verifies them; anyone who uses an older version must upgrade.",
     back: "Continue editing",
   },
   /** By the part of the files that a check has refused. */

@@ -140,8 +140,6 @@ export const words: typeof en = {
     form: "El formulario",
     step: "Tipo de trámite",
     stamp: "El sello y las cuotas",
-    oldVerifiersWarning:
-      "Las versiones de Attestry anteriores a la 0.3 no conocen estas reglas y dan por no válidos los extractos de este registro. Este sitio los verifica; quien use una de ellas debe actualizarla.",
     back: "Seguir adaptándolo",
   },
   checkErrors: {

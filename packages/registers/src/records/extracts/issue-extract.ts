@@ -250,7 +250,7 @@ async function registerExtract(
   await checkCurrentOnLedger(tx, record);
   const onLedger = await proveOnLedger(tx, record);
   if (onLedger !== undefined && "awaitFinal" in onLedger) return onLedger;
-  const { isNewerHistory, ...history } = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
+  const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { rules } = tx.ruleBook.current(register);
@@ -273,7 +273,6 @@ async function registerExtract(
       evidence: {
         ...evidence,
         history: encodeHistory({ ...history, values }),
-        isNewerHistory,
         ledgerHeaders: onLedger?.laterHeaders,
       },
       receipts: receipts.map((receipt) => withTreeEvidence(receipt, {})),
@@ -300,7 +299,7 @@ async function gatherHistory(
   context: ReadContext,
   record: RecordState,
   notary: IssueExtractOptions["notary"],
-): Promise<History & { readonly isNewerHistory: boolean }> {
+): Promise<History> {
   const steps = await readRelatedSteps(context.reader, record, { isForReplay: true, maxSteps });
   const parsedSteps = steps.map((step) => step.parsedStep);
   // Steps that only freed the land are other people's, so their values are left out.
@@ -320,7 +319,6 @@ async function gatherHistory(
     ),
     steps: await Promise.all(steps.map(async ({ step, entry }) => ({ step, proof: await notary.proofFile(entry) }))),
     values: await readOpenings(await context.loadSecrets(), ownSteps),
-    isNewerHistory: parsedSteps.some(({ change }) => change.some((item) => item.verb === "set" && item.parcels)),
     ...(erasures.length > 0 && {
       erasures: await Promise.all(
         erasures.map(async ({ body, entryIndex }) => ({ erasure: body, proof: await notary.proofFile(entryIndex) })),

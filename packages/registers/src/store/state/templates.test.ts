@@ -2,13 +2,7 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import {
-  checkProfile,
-  needsNewVerifier,
-  ordinaryStepsOf,
-  parseProfile,
-  renameRules,
-} from "@attestry/core/internal/register";
+import { checkProfile, ordinaryStepsOf, parseProfile, renameRules } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { listServerSources, repositoryRoot } from "../../../../server/test-kit/server-sources.ts";
 import { loadTemplates, templateComparisonsFor } from "./templates.ts";
@@ -40,11 +34,6 @@ test("each template means the same under another name", () => {
       ["births", "court-orders", "deaths", "marriages", "licenses"].includes(name),
     );
   }
-});
-
-test("only the templates that cannot do without newer rules need a new verifier", () => {
-  const newer = [...loadTemplates().values()].filter(({ rules }) => needsNewVerifier(rules));
-  assert.equal(newer.map(({ name }) => name).join(), "land,births,court-orders,deaths,licenses,marriages");
 });
 
 test("no source file of core, the server or the command knows a register by its name", () => {

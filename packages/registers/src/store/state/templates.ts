@@ -46,7 +46,7 @@ let cachedComparisons: readonly { readonly states: readonly string[]; readonly c
 
 /**
  * The comparisons of each template whose states the rules have. They are not copied into profiles, so that
- * registers of any name and age have them, and so that clients up to 0.3.0 can still read those profiles.
+ * registers of any name and age have them.
  */
 export function templateComparisonsFor(rules: Rules): Comparisons {
   cachedComparisons ??= [...loadTemplates().values()].flatMap(({ name, rules: text }) => {

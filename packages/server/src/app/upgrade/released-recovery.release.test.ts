@@ -9,6 +9,7 @@ import { type TestContext, test } from "node:test";
 import { promisify } from "node:util";
 import { createRegisterClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
+import { safeReleases } from "../../../../cli/test-kit/released-verifier.ts";
 import { findSamples } from "../../../../core/test-kit/samples.ts";
 import { noPdfText, textOf } from "../../../../registers/test-kit/counter.ts";
 import { dayMs, inherit, setRecoveryScene } from "../../../test-kit/access/recovery.ts";
@@ -57,8 +58,7 @@ async function startInThePast(t: TestContext, command: string, data: string, day
 }
 
 test("what 0.4.0 finished keeps its verdict, and what it began is announced", { skip }, async (t) => {
-  const commands = new Map(releases.list().map((archive) => [archive, install(t, archive)]));
-  const command = [...commands].find(([archive]) => archive.endsWith("0.4.0.tgz"))?.[1] ?? assert.fail();
+  const command = install(t, releases.path("61325afa/attestry-0.4.0.tgz"));
   const [begun, finished, downgraded] = [temporaryFolder(t), temporaryFolder(t), temporaryFolder(t)];
   const first = (await startInThePast(t, command, begun, 40)) ?? assert.fail();
   const { changes, successors } = await (await setRecoveryScene(first.contact, first.staff)).resetBoth();
@@ -102,7 +102,8 @@ test("what 0.4.0 finished keeps its verdict, and what it began is announced", { 
   assert.doesNotMatch(textOf(untouched.pdf), /replaced/i);
   const home = temporaryFolder(t);
   writeFileSync(join(home, "title.pdf"), moved.pdf);
-  for (const [archive, verifier] of commands) {
+  for (const archive of safeReleases.list()) {
+    const verifier = install(t, archive);
     const args = [verifier, "verify", "title.pdf", "--server", url, "--data", temporaryFolder(t), "--json"];
     const { stdout } = await promisify(execFile)(process.execPath, args, { cwd: home, env: { HOME: home } });
     assert.equal(JSON.parse(stdout).verdict, "verified", archive);

@@ -11,6 +11,7 @@ import { createRegisterClient, createRegisterDataClient } from "@attestry/core/c
 import { createChangeDraft } from "@attestry/core/internal/draft";
 import { removedValue } from "@attestry/core/internal/register";
 import { encodeStep, parseRules } from "@attestry/core/register";
+import { safeReleases } from "../../../../cli/test-kit/released-verifier.ts";
 import { findSamples } from "../../../../core/test-kit/samples.ts";
 import { noPdfText, textOf } from "../../../../registers/test-kit/counter.ts";
 import { createPeople, opening } from "../../../../registers/test-kit/county.ts";
@@ -78,13 +79,8 @@ async function fillWithRelease(t: TestContext, command: string, data: string): P
 }
 
 test("the registers of 0.4.0 get the new rules once their officers approve", { skip }, async (t) => {
-  const commands = releases.list().map((archive) => ({ archive, command: install(t, archive) }));
   const data = temporaryFolder(t);
-  await fillWithRelease(
-    t,
-    commands.find(({ archive }) => archive.endsWith("0.4.0.tgz"))?.command ?? assert.fail(),
-    data,
-  );
+  await fillWithRelease(t, install(t, releases.path("61325afa/attestry-0.4.0.tgz")), data);
   const server = await startTestServer(t, { data, publicUrl });
   const office = vitalOfficeAt(server, people);
   const { admin, anybody } = office;
@@ -157,9 +153,9 @@ test("the registers of 0.4.0 get the new rules once their officers approve", { s
       "order.pdf": (await admin.extract("court-orders", "CV-1")).pdf,
     };
     for (const [name, paper] of Object.entries(papers)) writeFileSync(join(home, name), paper);
-    for (const { archive, command } of commands) {
+    for (const archive of safeReleases.list()) {
       const args = [
-        command,
+        install(t, archive),
         "verify",
         "--server",
         server.url,

@@ -1,7 +1,7 @@
 /** Adapts one register. Nothing is sent before its form and certificates have been shown. */
 
 import { AttestryError } from "@attestry/core";
-import { hasCounter, needsNewVerifier, parseStepName } from "@attestry/core/internal/register";
+import { hasCounter, parseStepName } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
@@ -128,9 +128,6 @@ export function DesignEditor({ words, session, texts, isNew }: DesignEditorInput
         <WordingEditors {...props} names={names} />
       </div>
       {checkedDesign && !isDone && <DesignPreview words={words} checkedDesign={checkedDesign} session={session} />}
-      {checkedDesign && !isDone && isNew && needsNewVerifier(checkedDesign.texts.rules) && (
-        <p>{words.preview.oldVerifiersWarning}</p>
-      )}
       {error && lastCheckedDesign === design && <DesignError words={words} error={error} />}
       <div class="buttons">
         {isDone ? (

@@ -63,7 +63,6 @@ test("an administrator makes a register of dog licenses from a template, and lat
   await press(desk, "See the form and the certificate");
   await desk.getByRole("region", { name: "The form" }).getByLabel("Size").waitFor();
   await desk.getByRole("region", { name: "Dog license" }).getByRole("button", { name: "Save" }).waitFor();
-  await sees(desk, "Attestry before version 0.3 does not know these rules");
   await look(desk, "register-specimen");
   await assert.rejects(anybody.rules("dog-licenses"), { code: "NOT_FOUND" }, "looking makes nothing");
   await press(desk, "Create the register");
