@@ -16,6 +16,7 @@ export { createInputWatch, type InputWatch } from "./health/input-watch.ts";
 export { type FolderHealth, type RecorderHealth, readHealth } from "./health/recorder-health.ts";
 export { type HealthReports, reportHealth } from "./health/report-health.ts";
 export { type LiveStreamOptions, splitLiveStream } from "./live/split-live-stream.ts";
+export { readLastServer } from "./name-cache.ts";
 export { type Clock, systemClock } from "./recorder.ts";
 export { type ConnectionOptions, openConnection, type RecorderConnection } from "./recorder-connection.ts";
 export { proofPathOf } from "./recording-paths.ts";

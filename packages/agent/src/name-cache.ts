@@ -7,9 +7,19 @@ import { writeAtomicallySync } from "@attestry/files";
 
 /** @param data the data folder */
 export function readCachedName(data: string, server: string): string | undefined {
+  const cache = readCache(data);
+  return cache?.server === server ? cache.issuer : undefined;
+}
+
+/** The URL of the last server that the recorder asked for its name. */
+export function readLastServer(data: string): string | undefined {
+  return readCache(data)?.server;
+}
+
+function readCache(data: string): { readonly server: string; readonly issuer: string } | undefined {
   try {
-    const schema = looseObject({ server: v.literal(server), issuer: v.string() });
-    return tryParseJson(readFileSync(cachePath(data), "utf8"), schema)?.issuer;
+    const schema = looseObject({ server: v.string(), issuer: v.string() });
+    return tryParseJson(readFileSync(cachePath(data), "utf8"), schema);
   } catch {
     return undefined; // harmless: cache
   }

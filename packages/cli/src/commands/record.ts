@@ -24,6 +24,7 @@ import { runRecorder } from "../recording/run-recorder.ts";
 import { requiredTokenOptions, type TokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
+import { upgradeDeviceFolder } from "../recording/upgrade-device-folder.ts";
 import { type DeviceToken, readDeviceToken } from "../settings/device-token.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 
@@ -125,6 +126,7 @@ async function record(context: CommandContext, options: Options, settings: Recor
   const usesVault = settings.sources.some(({ shouldStore }) => shouldStore);
   if (!usesVault && options.tokenFile !== undefined) throw new AttestryError("USAGE", "--token-file requires --store.");
   const outFolder = ensureFolder(settings.outFolder);
+  upgradeDeviceFolder(target.data);
   const device = readDeviceToken(target.data, target.server);
   const tokenOptions = usesVault ? chooseVaultToken({ ...options, ...target }, device) : undefined;
   if (device.refusal !== undefined) output.note(`This device's status is not reported. ${device.refusal}`);

@@ -16,16 +16,19 @@ export function deviceServerPath(dataFolder: string): string {
   return join(dataFolder, "device.server");
 }
 
-/**
- * The device's token, or the reason why `server` does not get it; neither if no device was enrolled. A device that was
- * enrolled by version 0.5 or earlier has no address on record, and gives its token to any.
- * @throws USAGE_FILE, USAGE
- */
+/** The device's token, or the reason why `server` does not get it; neither if no device was enrolled. @throws USAGE_FILE, USAGE */
 export function readDeviceToken(dataFolder: string, server: string): DeviceToken {
   const tokenPath = deviceTokenPath(dataFolder);
   const serverPath = deviceServerPath(dataFolder);
   if (!existsSync(tokenPath)) return {};
-  const enrolledAt = existsSync(serverPath) ? serverUrl(readText(serverPath).trim()) : server;
+
+  const savedUrl = existsSync(serverPath) ? readText(serverPath).trim() : "";
+  if (savedUrl === "")
+    return {
+      refusal: `${tokenPath} is not sent to ${server}: it is not known at which server this device was enrolled. Write that server's URL into ${serverPath}.`,
+    };
+
+  const enrolledAt = serverUrl(savedUrl);
   if (toBrowserUrl(enrolledAt) === toBrowserUrl(server)) return { token: readText(tokenPath).trim() };
   return {
     refusal: `${tokenPath} is not sent to ${server}: this device was enrolled at ${enrolledAt}. If that is the same server, write its new URL into ${serverPath}.`,
