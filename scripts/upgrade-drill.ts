@@ -49,10 +49,8 @@ async function withNotary(
   const { url, error } = JSON.parse(await firstLine(child));
   if (url === undefined) throw new Error(`The ${version} version does not start: ${error?.message}`);
   const notaryArgs = ["--server", url, "--data", dataFolder];
-  // Versions before 0.4.0 do not close a restored copy.
   const { closed } = await (await fetch(`${url}/v1/status`)).json();
-  const tokenArgs = ["--token-file", join(dataFolder, "admin.token")]; // before 0.6.0, a notary notes no address
-  if (closed === "restored") await runAttestry("new", "reopen", "--confirm", "all", ...notaryArgs, ...tokenArgs);
+  if (closed === "restored") await runAttestry("new", "reopen", "--confirm", "all", ...notaryArgs);
   await use(notaryArgs);
   await stop();
 }

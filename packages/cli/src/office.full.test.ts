@@ -239,7 +239,7 @@ test("many files are checked in one request, with the same reports as one by one
   assert.ok(asked.length < 75, `${asked.length} requests`);
   const two = batched.filter(({ file }) => file === "s/6" || file === "s/7");
 
-  states = async () => new Response("", { status: 404 }); // an older notary, with a rate limit
+  states = async () => new Response("", { status: 404 }); // a proxy that lacks the path, with a rate limit
   refusals = 1;
   assert.deepEqual(await verify("s/6", "s/7"), two);
 

@@ -83,6 +83,7 @@ export type ErrorCode =
   | "VERIFY_EVIDENCE_CODE"
   | "VERIFY_EVIDENCE_KEY"
   | "UNSUPPORTED_FORMAT"
+  | "UNSUPPORTED_SERVER"
   | "POLICY_ISSUER_UNKNOWN"
   | "POLICY_ISSUER_REVOKED"
   | "POLICY_AUTHORITY"
@@ -225,6 +226,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     false,
     "The data uses a feature that this version does not support. Upgrade to a newer version.",
   ),
+  UNSUPPORTED_SERVER: inconclusive(501, false, "The server is older than 0.7.0. Its operator must upgrade it."),
 
   POLICY_ISSUER_UNKNOWN: usage(
     403,

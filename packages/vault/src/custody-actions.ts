@@ -260,7 +260,7 @@ export function createCustodyActions(
         if (!holds.includes(order)) throw new AttestryError("NOT_FOUND", "The object has no hold with this order.");
         if (!ownHolds.includes(order)) {
           const message =
-            "This hold is on the whole case. Release it on the case's page, or with attestry vault release --case (version 0.7.0 or later).";
+            "This hold is on the whole case. Release it on the case's page, or with attestry vault release --case.";
           throw new AttestryError("POLICY_RETAINED", message, { data: { holds: [order] } });
         }
         for (const { id } of objects.toReversed()) await custody.liftHold(id, order, actor);

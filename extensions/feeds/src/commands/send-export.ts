@@ -99,6 +99,7 @@ export async function sendExport(
     const body = encodeExport(source, files, new Set([...tables, ...(neededFiles ?? [])]));
     const send = createSend({
       ...options,
+      checkVersion: false, // the request for the settings has done that
       timeout: timeoutMs,
       async fetch(url, init) {
         const headers = new Headers(init?.headers);
@@ -144,8 +145,7 @@ export async function sendExport(
     const answer = await post(source, files, (await post(source, files)).neededFiles);
     for (const night of [...(answer.earlierNights ?? []), answer.night]) nights.set(night.id, night);
     unread = answer.unread ?? [];
-    // A notary of version 0.5.0 keeps no refusal open.
-    openRefusals = answer.openRefusals ?? answer.night.counts.refused + Number(answer.night.state === "unreadable");
+    openRefusals = answer.openRefusals ?? 0;
   }
   return { nights: [...nights.values()], openRefusals, unread };
 }

@@ -46,9 +46,7 @@ const recordActs = [
 ];
 
 export function* describeReview(review: RestoreReview, lastNumbers: readonly LastNumberQuestion[]): Generator<string> {
-  const { closed, takeover } = review;
-  // Only a notary of version 0.5 finds a copy whole, and then nothing is left to decide.
-  const decision = review.decision?.finding === "whole" ? undefined : review.decision;
+  const { closed, takeover, decision } = review;
   if (takeover !== undefined) yield textByTakeover[takeover];
   if (decision !== undefined) yield* describeDecision(decision);
   if (closed === undefined) yield "The server is open.";

@@ -132,7 +132,7 @@ function parseMaxSilence(option: string, text: string): number | "unlimited" | "
 }
 
 function adminConnectionOf(options: Options): HttpOptions {
-  return { url: serverUrl(options.server), ...requiredTokenOptions(options) };
+  return { url: serverUrl(options.server), checkVersion: true, ...requiredTokenOptions(options) };
 }
 
 async function listDevices(options: Options, output: Output): Promise<ExitCode> {

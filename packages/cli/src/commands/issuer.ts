@@ -112,7 +112,7 @@ async function revokeIssuer(options: Options, id: string, output: Output): Promi
 }
 
 function createAdminClient(options: Options): NotaryClient {
-  return createNotaryClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
+  return createNotaryClient({ url: serverUrl(options.server), checkVersion: true, ...requiredTokenOptions(options) });
 }
 
 function reportIssuer(issuer: EnrolledIssuer, output: Output): ExitCode {

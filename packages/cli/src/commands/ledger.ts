@@ -40,9 +40,8 @@ const dryRunHelp = "send no vote; show the change, and the command that votes fo
 
 const approveRulesNotes: readonly string[] = [
   "It checks the officers' signatures against the rules that the contract has, so name your own node.",
-  "That check fails for a server of version 0.5.0 or older, which does not show the signatures, and for one that was restored to " +
-    "older rules than the ledger's. Upgrade the server, or restore a newer backup. If neither is possible, confirm " +
-    "the long id and the holders of all positions with the officers themselves, and add --unchecked.",
+  "That check fails for a server that was restored to older rules than the ledger's. Restore a newer backup. If that is " +
+    "not possible, confirm the long id and the holders of all positions with the officers themselves, and add --unchecked.",
 ];
 
 export function configure(command: Command): void {

@@ -146,21 +146,18 @@ function addShow(command: Command): void {
   setAction<Options>(showCommand, async ({ output }, options, register, number) => {
     const client = await connectReader(options, output);
     const record = await client.record(register as string, number as string);
-    // A notary of an earlier version has no such route.
-    const links = await client
-      .linkedFrom(record.register, record.number)
-      .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+    const links = await client.linkedFrom(record.register, record.number);
     const standing =
       parseRules((await client.rules(record.register)).text).kind === "recorder"
         ? await client.standing(record.register, record.number).catch(fallbackIf(hasCode("NOT_FOUND"), undefined))
         : undefined;
     output.printJson({
       ...record,
-      ...(links?.linkedFrom.length && { linkedFrom: links.linkedFrom }),
+      ...(links.linkedFrom.length && { linkedFrom: links.linkedFrom }),
       ...(standing?.laterInstruments && { laterInstruments: standing.laterInstruments }),
     });
-    printRecord(record, output, links?.linkedFrom, standing);
-    if (links?.incomplete)
+    printRecord(record, output, links.linkedFrom, standing);
+    if (links.incomplete)
       output.note("The server is still indexing, so records that link to this one may be missing.");
     return 0;
   });

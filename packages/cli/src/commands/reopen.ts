@@ -71,7 +71,7 @@ export function configure(command: Command): void {
 
 async function reopen({ output }: CommandContext, options: Options, command: Command): Promise<ExitCode> {
   const connect = (): RestoreClient =>
-    createRestoreClient({ url: serverUrl(options.server), ...requiredTokenOptions(options) });
+    createRestoreClient({ url: serverUrl(options.server), checkVersion: true, ...requiredTokenOptions(options) });
   const { decide, confirm, takeOver } = options;
   const firstReview = await connect().review();
   if (firstReview.newerBackup !== undefined)

@@ -34,7 +34,7 @@ export interface RulesVote {
 
 function refusalError(problem: string): AttestryError {
   const remedy =
-    'Ask the register\'s officers. For a server that was restored, or runs 0.5.0 or older, see --unchecked in "attestry ledger approve-rules --help".';
+    'Ask the register\'s officers. For a server that was restored, see --unchecked in "attestry ledger approve-rules --help".';
   return new AttestryError("VERIFY_REGISTER", `No vote was sent: ${problem}. ${remedy}`);
 }
 

@@ -13,7 +13,6 @@ import {
   tidyText,
 } from "@attestry/core";
 import { collectEntries, createNotaryClient, maxLookedUp } from "@attestry/core/client";
-import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { type EndingRequest, entrySourceOf, parseScope, planEnding } from "@attestry/core/internal/versions";
@@ -122,14 +121,8 @@ async function registerWithToken(
     return endWithToken(replaces, { digest, contentType, force }, options);
   }
 
-  const file = { sha256: encodeHex(digest), contentType, subject };
-  const post = (members: object): Promise<RegisteredFile> => postForced("/v1/notarize", members, force, options);
-  if (original === undefined) return post(file);
-  // A server before 0.7.0 refuses `original`.
-  const result = await post({ ...file, original: encodeHex(original) }).catch(
-    fallbackIf(hasCode("MALFORMED_REQUEST"), undefined),
-  );
-  return result ?? post(file);
+  const file = { sha256: encodeHex(digest), contentType, subject, original: original && encodeHex(original) };
+  return postWithToken("/v1/notarize", { ...file, force }, options);
 }
 
 /**
@@ -150,7 +143,7 @@ export async function endWithToken(
   const file = replacement && { sha256: encodeHex(replacement.digest), contentType: replacement.contentType };
   const members = { ...file, reason, ...(scope && { [scope]: true }) };
   const end = (entry: number): Promise<RegisteredFile> =>
-    postForced(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry }, replacement?.force, options);
+    postWithToken(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry, force: replacement?.force }, options);
 
   const result = await end(await findEntryIndex(plan.target.statement, options));
   for (const { index } of plan.others) await end(index);
@@ -171,25 +164,13 @@ async function findEntryIndex({ digest, issuer, subject, entry }: Statement, opt
   return index;
 }
 
-/** Sends `force` only once the server has asked for it, since a server before 0.7.0 refuses that member. */
-async function postForced(
-  path: string,
-  request: object,
-  force: boolean | undefined,
-  options: SignerOptions,
-): Promise<RegisteredFile> {
-  const isForced = (error: unknown): boolean => force === true && hasCode("POLICY_WITHDRAWN")(error);
-  const result = await postWithToken(path, request, options).catch(fallbackIf(isForced, undefined));
-  return result ?? postWithToken(path, { ...request, force }, options);
-}
-
 /** Repeats the request while the notary is busy or unreachable. Its idempotency key keeps that from registering twice. */
 async function postWithToken(
   path: string,
   request: object,
   { server, data, token = "" }: SignerOptions,
 ): Promise<RegisteredFile> {
-  const send = createSend({ url: chooseServer({ server, data }), token });
+  const send = createSend({ url: chooseServer({ server, data }), token, checkVersion: true });
   const headers = { "idempotency-key": randomUUID() };
   const bytes = await retry(
     () => send({ path, method: "POST", body: JSON.stringify(request), contentType: "application/json", headers }),

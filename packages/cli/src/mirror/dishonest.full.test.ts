@@ -80,7 +80,7 @@ test("the answers of a server that claims to be the notary count only if signed 
   assert.equal(server.notary.status.head.size, size, "signed answers need no root in the log");
   assert.equal((await ask(server.url, fetch, { digest: good.digest }, trust)).isSearchUnsigned, undefined);
 
-  // Answers without a signature, like an older notary or one behind a proxy that drops unknown headers.
+  // Answers without a signature, like those of a notary behind a proxy that drops unknown headers.
   const unsigned: Lie = async (_path, real) => {
     const response = await real();
     const headers = { "content-type": response.headers.get("content-type") ?? "" };

@@ -15,9 +15,9 @@ function askAndGet(code: ErrorCode): Promise<string> {
   return askAboutFile(entry, proof, clients, { save: () => assert.fail() });
 }
 
-test("a notary that refuses the statement's key has not said whether it has the file", async () => {
+test("a notary that refuses the statement's key lacks the file", async () => {
   for (const code of ["POLICY_ISSUER_REVOKED", "POLICY_ISSUER_UNKNOWN", "VERIFY_CERTIFICATE"] as const)
-    assert.equal(await askAndGet(code), "unknown");
+    assert.equal(await askAndGet(code), "lost");
   assert.equal(await askAndGet("NOT_FOUND"), "lost");
   for (const code of ["POLICY_RATE", "POLICY_UNAUTHORISED", "UNAVAILABLE_SERVER"] as const)
     await assert.rejects(askAndGet(code), { code });

@@ -9,9 +9,9 @@ import { createRefusalError } from "../trust/served-proof.ts";
 import { encodeForResubmission } from "./register-statements.ts";
 import type { JournalEntry, UploadJournal } from "./upload-journal.ts";
 
-type VaultAnswer = "stored" | "erased" | "lost" | "unknown";
+type VaultAnswer = "stored" | "erased" | "lost";
 
-/** A notary before 0.6.0 registers the repeated statement, and refuses it if its key has ended since. */
+/** The notary looks at the key only if it has no object yet, and so would have to register the statement. */
 const isKeyRefused = hasCode("POLICY_ISSUER_REVOKED", "POLICY_ISSUER_UNKNOWN", "VERIFY_CERTIFICATE");
 
 interface VaultClients {
@@ -36,7 +36,7 @@ export async function askAboutFile(
   const object = await vault
     .commit(entry.id, encodeForResubmission(proof), "storing")
     .catch(fallbackIf(hasCode("NOT_FOUND", "CONFLICT_UPLOAD"), "lost" as const))
-    .catch(fallbackIf(isKeyRefused, "unknown" as const));
+    .catch(fallbackIf(isKeyRefused, "lost" as const));
   if (typeof object === "string") return object;
   if (object.hash !== entry.stored) throw createRefusalError(`It has stored another file than ${entry.path}.`);
   if (object.state === "whole") {

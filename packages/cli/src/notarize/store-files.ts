@@ -33,7 +33,7 @@ import type { PinnedLog } from "../settings/contact-notary.ts";
 import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
-import { erasedError, fetchEarlierUploads } from "./earlier-uploads.ts";
+import { erasedError } from "./erased-error.ts";
 import { endEntries, type FileEnding, isEndingDone } from "./end-entries.ts";
 import {
   type FileOutcome,
@@ -229,7 +229,7 @@ async function findEarlierOutcome(
   const knownOutcome = await askAbout(knownEntry);
   if (knownOutcome !== undefined || options.isRecorder) return knownOutcome;
 
-  const { objects, isErased } = await withRetries(() => fetchEarlierUploads(connection.vault, digest));
+  const { objects, isErased } = await withRetries(() => connection.vault.findEarlierUploads(encodeHex(digest)));
   const moved = objects.find(({ entryIndex }) => entryIndex === proof?.receipts[0]?.index);
   const movedEntry = moved && { ...toJournalEntry(job, moved.id), stored: encodeHex(digest) };
   const movedOutcome = await askAbout(movedEntry);
@@ -309,7 +309,7 @@ async function uploadFile(
       throw new AttestryError("CONFLICT_FILE_CHANGED", message, { data: { path: file.path } });
     }
     isComplete = true;
-    const wasErased = mayBeErased && (await fetchEarlierUploads(connection.vault, digest)).isErased;
+    const wasErased = mayBeErased && (await connection.vault.findEarlierUploads(encodeHex(digest))).isErased;
     if (wasErased && !options.force) throw erasedError(file.path);
     await labelUpload(job, id);
 
@@ -356,16 +356,8 @@ async function labelUpload(
   id: string,
 ): Promise<void> {
   const modifiedAt = reader.modifiedAt?.toISOString();
-  const file = { name: basename(path), ...(modifiedAt && { modifiedAt }) };
-  const withFolder = labelFolder ? { ...file, folder: labelFolder } : file;
-  // A notary before 0.6.0 refuses a label with `beside`, and one before 0.5.0 also a label with a folder.
-  for (const label of new Set([beside ? { ...withFolder, beside } : withFolder, withFolder, file]))
-    try {
-      await connection.vault.labelUpload(id, { file: label });
-      return;
-    } catch (error) {
-      if (label === file || !isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
-    }
+  const details = { ...(modifiedAt && { modifiedAt }), ...(labelFolder && { folder: labelFolder }), ...(beside && { beside }) };
+  await connection.vault.labelUpload(id, { file: { name: basename(path), ...details } });
 }
 
 async function beginUpload(job: StoreJob): Promise<JournalEntry> {

@@ -27,9 +27,8 @@ export function watchErasures({ target, connection, note }: ErasureWatchDeps): S
       await copyErasures(data, notary, stop);
       lastMessage = undefined;
     } catch (error) {
-      const { code, facts, message } = asAttestryError(error);
-      // A notary of version 0.5 has no such list.
-      if (facts.retry || code === "NOT_FOUND" || message === lastMessage) return;
+      const { facts, message } = asAttestryError(error);
+      if (facts.retry || message === lastMessage) return;
       lastMessage = message;
       note(`This device does not learn which of its recordings were erased: ${sanitize(message)}`);
     }

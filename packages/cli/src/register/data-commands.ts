@@ -118,7 +118,7 @@ async function eraseValues(
     );
   checkText("--reason", reason);
   const tokenOptions = requiredTokenOptions(options, "a token with the role custodian");
-  const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
+  const client = createRegisterDataClient({ url: serverUrl(options.server), checkVersion: true, ...tokenOptions });
   const orderHash = encodeHex(sha256(readBytes(options.order)));
   const result = await client.erase(register, number, {
     order: orderHash,

@@ -37,11 +37,7 @@ export async function exportTable(register: string, options: RegisterExportOptio
   try {
     const client = createRegisterDataClient(connection);
     for (let cursor: string | undefined; ;) {
-      const page = await client.exportRecords(register, cursor).catch((error: unknown) => {
-        // `skipDamaged` is sent only after a mismatch, since older notaries refuse the option.
-        if (!isAttestryError(error) || error.code !== "UNAVAILABLE_MISMATCH") throw error;
-        return client.exportRecords(register, cursor, { skipDamaged: true });
-      });
+      const page = await client.exportRecords(register, cursor, { skipDamaged: true });
       damagedRecords.push(...(page.damaged ?? []));
       missingCount += page.missing ?? 0;
       const selectedRecords = options.all ? page.records : page.records.filter(({ state }) => state === activeState);

@@ -22,8 +22,7 @@ export async function withNamedHolder<T extends Pick<RegisterRecord, "number" | 
     name?.toLowerCase() === tidyText(nameOrKey ?? "").toLowerCase();
   if (nameOrKey === undefined || tryParseParty(nameOrKey) !== undefined || holders.some(isShown)) return record;
   if (holders.every(({ name }) => name !== undefined)) return record;
-  // A notary of an earlier version does not know the request.
-  const isRefused = hasCode("POLICY_FORBIDDEN", "NOT_FOUND");
+  const isRefused = hasCode("POLICY_FORBIDDEN");
   const parties = await client.holdersNamed(register, number, nameOrKey).catch(fallbackIf(isRefused, undefined));
   if (parties?.length === 0)
     throw new AttestryError(

@@ -12,7 +12,6 @@ import {
   listEffectInputs,
   orderOf,
   quoteText,
-  rebuildOrder,
   stepOf,
   withEffect,
 } from "@attestry/core/internal/signing";
@@ -216,16 +215,14 @@ async function endOrder(
   checkText("--end", reason);
   const { client, signer } = await connectParty(options, review.output);
   const served = await client.readOrder(register, number);
-  const sentOrder = orderOf(served, register);
-  const rebuilt = sentOrder === undefined ? await rebuildOrder(client, register, served) : undefined;
-  const order = sentOrder ?? rebuilt?.order;
+  const order = orderOf(served, register);
   if (order === undefined)
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      `The server has not sent the signed text of order ${number}, and the order's applications do not add up to it, so nothing was signed. It sends that only to a --key in the position "court". A server of version 0.5.0 or earlier must be upgraded first.`,
+      `The server has not sent the signed text of order ${number}, so nothing was signed. It sends that only to a --key in the position "court".`,
     );
   const hash = answerHash({ kind: "withdrawal", about: orderHash(order), reason });
-  const description = describeOrder(order, rebuilt?.changes);
+  const description = describeOrder(order);
   review.bind(hash);
   review.show({
     ...description,

@@ -26,7 +26,7 @@ function leftOut(ledgers: readonly TrustJson[], timeStampRoots = ["a root"]): st
   );
 }
 
-test("of an earlier notary, a Fabric channel is taken from the status, and the rest is reported as left out", () => {
+test("of a mirror, a Fabric channel is taken from the status, and the rest is reported as left out", () => {
   const channel = { kind: "fabric", name: "records", channel: "records", chaincode: "anchors" };
   assert.deepEqual(sources.ledgers, [{ ...channel, configurations: [configuration] }]);
   assert.deepEqual(leftOut([], []), ["chain 7", "Corda", "tsa.example"]);

@@ -40,8 +40,8 @@ export async function changeCase(options: VaultOptions, caseNumber: string, outp
 }
 
 /**
- * Holds or releases records, or a whole case. Versions up to 0.6.0 know only holds on single exhibits. So
- * such a server gets one hold for each exhibit, and an order that the case never had is released from each exhibit.
+ * Holds or releases records, or a whole case. An order may hold single exhibits of a case, but not the case. Releasing
+ * that order from the case releases it from each exhibit.
  */
 export async function changeHold(
   options: VaultOptions,
@@ -59,15 +59,11 @@ export async function changeHold(
   checkText("--case", number);
   const vault = connectVault(options);
 
-  const changed = await vault[`${action}Case`](number, order, purpose).catch(
-    fallbackIf(hasCode("NOT_FOUND"), undefined),
-  );
-  if (changed === undefined) {
-    await changeEach();
-    if (action === "hold")
-      output.note("This server is older than 0.7.0: exhibits that are filed later will not be held.");
-    return 0;
-  }
+  const changed =
+    action === "hold"
+      ? await vault.holdCase(number, order, purpose)
+      : await vault.releaseCase(number, order, purpose).catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
+  if (changed === undefined) return changeEach();
 
   const exhibits = await findAll(vault, target, Number.POSITIVE_INFINITY);
   for (const exhibit of exhibits) printRecord(exhibit, output);
@@ -100,11 +96,8 @@ export function disposeRecords(options: VaultOptions, target: ChangeTarget, outp
 }
 
 async function warnOfPartialHolds(vault: VaultClient, number: string, output: Output): Promise<void> {
-  // A server before 0.7.0 refuses this search.
-  const page = await vault
-    .cases({ number, isPartlyHeld: true })
-    .catch(fallbackIf(hasCode("MALFORMED_REQUEST"), undefined));
-  for (const order of page?.cases[0]?.partialHolds ?? [])
+  const { cases } = await vault.cases({ number, isPartlyHeld: true });
+  for (const order of cases[0]?.partialHolds ?? [])
     output.note(
       sanitize(
         `The order "${order}" holds single exhibits of case ${number}, but not the case. If it covers the whole case, place it with attestry vault hold --case.`,

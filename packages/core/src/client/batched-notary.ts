@@ -104,7 +104,7 @@ function createStateBatcher(send: Send): (index: number) => Promise<EntryState |
   };
 }
 
-/** Returns an empty list if the request fails, as it does with an older notary that lacks this route. */
+/** Returns an empty list if the request fails, so that each entry is asked about by itself. */
 function fetchStates(send: Send, indexes: readonly number[]): Promise<readonly EntryState[]> {
   const path = `/v1/entry-states?indexes=${indexes.join(",")}`;
   const request = (): Promise<{ entries: EntryState[] }> => getJson(send, path, { entries: v.array(v.unknown()) });

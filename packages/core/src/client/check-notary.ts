@@ -39,7 +39,7 @@ export interface ConnectedNotary {
   readonly url: string;
   readonly notary: NotaryClient;
   readonly status: NotaryStatus;
-  /** The status's operator statement, with its signature checked. Earlier versions show none. */
+  /** The status's operator statement, with its signature checked. A mirror may lack it. */
   readonly operator?: SignedOperator | undefined;
   /** Set if the address is a mirror's. `notary` then answers from its files. */
   readonly mirror?: MirrorCopy | undefined;

@@ -124,8 +124,7 @@ export async function findProof(
 }
 
 /**
- * Sends a checkpoint to the notary and ignores the answer: a notary of another log refuses the checkpoint, and an older
- * version has no such route.
+ * Sends a checkpoint to the notary and ignores the answer: a mirror, or a notary of another log, refuses the checkpoint.
  */
 async function sendCheckpoint(notary: NotaryClient, note: Uint8Array): Promise<void> {
   await notary.compareCheckpoint(note).catch(fallbackIf(isAttestryError, false));

@@ -2,6 +2,7 @@
 import { readBodyUpTo } from "../async/read-body.ts";
 import { AttestryError, type ErrorCode, errorCatalogue } from "../errors.ts";
 import { anyObject, looseObject, tryParseJson, v } from "../json/json-schema.ts";
+import { checkServerVersion } from "./server-version.ts";
 
 export interface HttpOptions {
   /** Base address of the notary, e.g. "https://notary.example.gov". Credentials in it are refused. */
@@ -14,6 +15,11 @@ export interface HttpOptions {
   readonly fetch?: typeof fetch;
   /** Called for each answer in which the notary says that it is behind, so that the answer may be out of date. */
   readonly onBehind?: (reason: string) => void;
+  /**
+   * Asks for the server's version before the first request, and throws UNSUPPORTED_SERVER if it is too old. A client that
+   * fetches the status does so anyway.
+   */
+  readonly checkVersion?: boolean;
 }
 
 export interface HttpRequest {
@@ -69,9 +75,27 @@ interface StartedResponse {
 }
 
 /** Returns a response with a success status and an unread body. */
-function createRequestStarter(
-  options: HttpOptions,
-): (request: HttpRequest, signal: AbortSignal) => Promise<StartedResponse> {
+type StartRequest = (request: HttpRequest, signal: AbortSignal) => Promise<StartedResponse>;
+
+function createRequestStarter(options: HttpOptions): StartRequest {
+  const startRequest = createUncheckedStarter(options);
+  if (!options.checkVersion) return startRequest;
+
+  const send = createSend({ ...options, checkVersion: false });
+  let isChecked = false;
+  return async (request, signal) => {
+    if (!isChecked) {
+      const status = tryParseJson(await send({ path: "/v1/status" }), versionSchema);
+      if (status !== undefined) checkServerVersion(status, options.url);
+      isChecked = true;
+    }
+    return startRequest(request, signal);
+  };
+}
+
+const versionSchema = v.object({ version: v.string(), mirror: v.optional(v.unknown()) });
+
+function createUncheckedStarter(options: HttpOptions): StartRequest {
   const baseUrl = parseBaseUrl(options.url);
   const send = options.fetch ?? fetch;
   return async ({ path, method = "GET", body, contentType, headers: extraHeaders }, signal) => {

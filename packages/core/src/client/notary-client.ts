@@ -29,6 +29,7 @@ import { getJson, getList, postJson } from "./json-requests.ts";
 import { createKeyring, type StatusWithKeys } from "./keyring.ts";
 import type { HistorySpan, NotaryStatus } from "./notary-status.ts";
 import type { CheckpointWithNote, Registration } from "./registration-response.ts";
+import { checkServerVersion } from "./server-version.ts";
 
 /**
  * A page that only verifies does not need this code. It is loaded after the notary has answered, so that a page that is
@@ -69,6 +70,7 @@ export interface NotaryClientOptions extends HttpOptions {
  * long-running client accepts a log's new keys, subject to `checkKeys`; it refuses another log.
  */
 export interface NotaryClient {
+  /** @throws UNSUPPORTED_SERVER for a server that is too old */
   status(): Promise<NotaryStatus>;
   /** Resolves when the notary accepts registrations. @throws the reason when it does not */
   checkReady(): Promise<void>;
@@ -82,8 +84,7 @@ export interface NotaryClient {
   newestCheckpoint(): Promise<QuotedCheckpoint | undefined>;
   /**
    * Sends the notary an earlier checkpoint of its log.
-   * @returns whether the notary's log extends the checkpoint. If not, the notary stops registering (older versions may
-   *   continue).
+   * @returns whether the notary's log extends the checkpoint. If not, the notary stops registering.
    */
   compareCheckpoint(note: Uint8Array): Promise<boolean>;
   /**
@@ -92,7 +93,7 @@ export interface NotaryClient {
    * @throws MALFORMED_*, VERIFY_* when a receipt is not of its statement, or its tree not signed with the notary's keys;
    *   UNAVAILABLE_LOG when the notary has an older copy of the log than `newestCheckpoint` has shown
    * @param options `checkVersions`: refuse content that its issuer has revoked or replaced (POLICY_WITHDRAWN), and a
-   *   second successor of an entry (CONFLICT_EXISTS). A notary before 0.7.0 ignores this option.
+   *   second successor of an entry (CONFLICT_EXISTS).
    */
   register(statements: readonly Uint8Array[], options?: { readonly checkVersions?: boolean }): Promise<Registration[]>;
   /**
@@ -108,14 +109,14 @@ export interface NotaryClient {
    * A status proof for `verify`: that nothing had superseded or revoked the entry at a stated time, or which entries
    * had. The notary may have to register the map's root to make this proof.
    * @param maxAge how old the proof may be, in seconds; the default and minimum is 10
-   * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND, also from an older version
+   * @throws UNAVAILABLE_LOG from a notary that is behind; NOT_FOUND
    */
   statusProof(index: number, maxAge?: number): Promise<Uint8Array>;
   /** A status proof for `verifyRecordStatus`: which steps a register's record had at a stated time, possibly none. */
   recordStatusProof(name: RecordName, maxAge?: number): Promise<Uint8Array>;
   /** Anchors and time stamps, the newest first. */
   anchors(limit?: number): Promise<readonly AnchorSummary[]>;
-  /** What a trust file needs beside the status. @throws NOT_FOUND from a mirror, or a notary up to 0.3.0 */
+  /** What a trust file needs beside the status. @throws NOT_FOUND from a mirror */
   trustSources(): Promise<TrustSources>;
   /** The notary's statistics over time, such as tree size and latency. */
   history(span: HistorySpan): Promise<StatusHistory>;
@@ -143,7 +144,7 @@ export interface NotaryClient {
  */
 export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
   const send = createSend(options);
-  const keyring = createKeyring(() => fetchLogKeys(send), options.checkKeys);
+  const keyring = createKeyring(() => fetchLogKeys(send, options.url), options.checkKeys);
   let lastCheckpoint: CheckpointWithNote | undefined;
 
   function compare(note: Uint8Array): Promise<boolean> {
@@ -152,7 +153,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
   }
 
   return {
-    status: () => fetchStatus(send),
+    status: () => fetchStatus(send, options.url),
     checkReady: async () => void (await send({ path: "/readyz" })),
     receiptKey: async () => (await keyring.keys()).receiptKey,
     async newestCheckpoint() {
@@ -178,7 +179,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
         quotedCheckpoint !== undefined &&
         registrations.some((registration) => reusesIndex(registration, quotedCheckpoint))
       ) {
-        // Tell the notary, which may not know that it lost entries. An older version has no such route.
+        // Tell the notary, which may not know that it lost entries.
         await compare(quotedCheckpoint.note).catch(() => {}); // harmless: optional
         throw new AttestryError("UNAVAILABLE_LOG");
       }
@@ -262,8 +263,8 @@ async function fetchIssuers(send: Send): Promise<readonly EnrolledIssuer[]> {
   });
 }
 
-async function fetchLogKeys(send: Send): Promise<StatusWithKeys> {
-  const [status, keySet] = await Promise.all([fetchStatus(send), send({ path: "/.well-known/scitt-keys" })]);
+async function fetchLogKeys(send: Send, url: string): Promise<StatusWithKeys> {
+  const [status, keySet] = await Promise.all([fetchStatus(send, url), send({ path: "/.well-known/scitt-keys" })]);
   // A key set may include earlier keys; the status names the current one.
   const receiptKey = parseKeySet(keySet).find((key) => thumbprintUri(keyThumbprint(key)) === status.receiptKey);
   if (receiptKey === undefined)
@@ -272,14 +273,16 @@ async function fetchLogKeys(send: Send): Promise<StatusWithKeys> {
   return { status, keys: { receiptKey, verifierKeys: status.verifierKeys, keyChanges } };
 }
 
-async function fetchStatus(send: Send): Promise<NotaryStatus> {
+async function fetchStatus(send: Send, url: string): Promise<NotaryStatus> {
   const statusFields = {
     origin: textMatching(/^\P{Cc}+$/u, "a name"),
     verifierKeys: v.array(v.string()),
     receiptKey: v.string(),
     treeSize: integer,
   };
-  return withEarlierKeys(await getJson<NotaryStatus>(send, "/v1/status", statusFields));
+  const status = await getJson<NotaryStatus>(send, "/v1/status", statusFields);
+  checkServerVersion(status, url);
+  return withEarlierKeys(status);
 }
 
 function encodeQuery(query: EntryQuery): string {

@@ -2,7 +2,7 @@
 import type { Generation } from "../log-keys/key-history.ts";
 import type { StatusAnswer, StatusHistory } from "./api-types.ts";
 
-/** An older notary, or one whose log is empty, may leave these out. */
+/** A mirror, or a notary whose log is empty, may leave these out. */
 type OptionalStatusKey = "checkpointTime" | "queue" | "witnesses" | "anchoring";
 
 /** `GET /v1/status` */
@@ -11,7 +11,7 @@ export interface NotaryStatus
     Partial<Pick<StatusAnswer, OptionalStatusKey>> {
   /** The changes that led to these keys, oldest first, in base64; absent for a log with its first keys. */
   readonly keyChanges?: StatusAnswer["keyChanges"] | undefined;
-  /** The operator statement in base64, unchecked; absent for earlier versions. */
+  /** The operator statement in base64, unchecked; a mirror may lack it. */
   readonly operator?: StatusAnswer["operator"] | undefined;
   /** Not sent: the client derives it from `keyChanges`, whose signatures it checks. */
   readonly earlierKeys?: readonly Generation[] | undefined;

@@ -10,7 +10,7 @@ import { type Order, orderHash, parseOrder } from "../register/court-order.ts";
 import { freezeChange } from "../register/describe-step.ts";
 import { hashOfValue } from "../register/party-names.ts";
 import type { Hash } from "../register/record-state.ts";
-import { type Change, changeHash, parseStep, type Step } from "../register/register-step.ts";
+import { changeHash, parseStep, type Step } from "../register/register-step.ts";
 import { membersOfApplicationPage, membersOfApplicationState, membersOfCourtOrder } from "./api-shapes.ts";
 import type { ApplicationPage, ApplicationState, CourtOrder } from "./api-types.ts";
 import { checkAgreement } from "./json-requests.ts";
@@ -83,25 +83,17 @@ export function checkApplicationPage(answer: unknown): ApplicationPage {
 }
 
 /**
- * The order behind an answer's `hash`. Only a court gets its bytes, and none from a notary of 0.5.0 or earlier. Without
- * them, an order that only freezes is rebuilt from the answer; any other is undefined, and needs `rebuildOrder`.
+ * The order behind an answer's `hash`. Only a court gets its bytes. Without them, an order that only freezes is rebuilt
+ * from the answer, and any other is undefined.
  * @throws MALFORMED_*
  */
 export function orderOf(answer: CourtOrder, register: string): Order | undefined {
   if (answer.order !== undefined) return parseOrder(decodeBase64Url(answer.order));
-  return orderWithChanges(answer, register, [freezeChange]);
-}
 
-/** The answer's order, if it has exactly these changes and lifts nothing. */
-export function orderWithChanges(
-  answer: CourtOrder,
-  register: string,
-  changes: readonly (readonly Change[])[],
-): Order | undefined {
   const { number, records } = answer;
   const until = expiryOf(answer);
   if (until !== undefined && !Number.isSafeInteger(until)) return undefined;
-  const order = { number, register, records, changes: [...new Set(changes.map(changeHash))], lifts: [], until };
+  const order = { number, register, records, changes: [changeHash(freezeChange)], lifts: [], until };
   return orderHash(order) === answer.hash ? order : undefined;
 }
 

@@ -12,8 +12,8 @@ import type { NotaryStatus } from "./notary-status.ts";
 
 export const answerHeaders = {
   /**
-   * Sent with `GET /v1/status` by a notary that signs. Only then does a client send a challenge, since mirrors and
-   * older notaries may not allow that header.
+   * Sent with `GET /v1/status` by a notary that signs. Only then does a client send a challenge, since a mirror
+   * may not allow that header.
    */
   offer: "x-attestry-signs",
   challenge: "x-attestry-challenge",

@@ -20,5 +20,4 @@ export {
   type LedgerEffect,
   listEffectInputs,
 } from "./ledger-effect.ts";
-export { rebuildOrder } from "./rebuild-order.ts";
 export { checkApplication, orderOf, stepOf } from "./served-steps.ts";

@@ -96,7 +96,7 @@ export function withoutRepeats<T>(entries: readonly T[]): T[] {
   return [...new Map(entries.map((entry) => [JSON.stringify(entry), entry])).values()];
 }
 
-/** For a mirror, or a notary up to 0.3.0, whose status is all that there is. It suffices only for Fabric. */
+/** For a mirror, whose status is all that there is. It suffices only for Fabric. */
 export function trustSourcesFromStatus({ anchoring }: NotaryStatus): TrustSources {
   const places = (anchoring?.places ?? []).map(({ name, about }) => ({
     name,

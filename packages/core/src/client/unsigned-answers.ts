@@ -1,6 +1,6 @@
 /**
- * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, a notary of an
- * older version, or an impostor. A client cannot tell these three apart, so any such server must prove its answers.
+ * Checks a server's unsigned answers against the map that the log signed. Such a server is a mirror, a notary behind a
+ * proxy that drops headers, or an impostor. A client cannot tell these three apart, so each must prove its answers.
  */
 import { isAttestryError } from "../errors.ts";
 import { parseStatusProof } from "../map/status-proof.ts";
@@ -10,7 +10,7 @@ import { checkStatus } from "../verify/check-status.ts";
 import { formatIsoTime } from "../verify/run-check.ts";
 import type { ConnectedNotary } from "./check-notary.ts";
 import type { VerifiedProof } from "./fetch-later-statements.ts";
-import { matchesRevokedIssuers, readSignedRoot, type SignedRoot } from "./mirror-layout.ts";
+import { matchesRevokedIssuers, readSignedRoot } from "./mirror-layout.ts";
 
 /**
  * The evidence for the server's list of revoked issuers.
@@ -49,7 +49,9 @@ export async function checkUnsignedAnswers(
         issuersBasis: "nothing",
         failureReason: "The server's list of revoked issuers is not the one that the log signed.",
       };
-    const issuersBasis = issuersBasisOf(root, isRecent && connection.mirror === undefined);
+    const issuersBasis = root.statedRoot.revokedIssuers === undefined ? "nothing" : "root";
+    if (issuersBasis === "nothing" && connection.mirror === undefined)
+      return { issuersBasis, failureReason: "The log has not signed the server's list of revoked issuers." };
     // A mirror's age is shown in the verdict, and the trust file's `maxStatusAge` is checked with the status proof.
     if (!isRecent && connection.mirror === undefined && trust.maxStatusAge === undefined)
       return {
@@ -67,13 +69,4 @@ export async function checkUnsignedAnswers(
     if (!isAttestryError(error)) throw error;
     return { issuersBasis: "nothing", failureReason: `The server did not prove its answer: ${error.message}` };
   }
-}
-
-/**
- * What backs the list of revoked issuers. A recent root without a hash of that list comes from an older notary, which
- * cannot prove the list, so its word counts.
- */
-function issuersBasisOf({ statedRoot }: SignedRoot, mayBeNotary: boolean): IssuersBasis {
-  if (statedRoot.revokedIssuers !== undefined) return "root";
-  return mayBeNotary ? "notary" : "nothing";
 }

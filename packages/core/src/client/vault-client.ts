@@ -93,13 +93,8 @@ export interface VaultClient {
   /** @throws CONFLICT_UPLOAD when the upload has another offset; `upload` gives it */
   append(id: string, offset: number, content: Uint8Array): Promise<UploadState>;
   cancelUpload(id: string): Promise<void>;
-  /**
-   * Labels an upload. Safe to repeat.
-   * @returns false when the notary did not store the label (older versions cannot); the upload then continues without a
-   *   label
-   * @throws UNAVAILABLE_SERVER
-   */
-  labelUpload(id: string, label: ObjectLabel): Promise<boolean>;
+  /** Labels an upload. Safe to repeat: the first `file` and the first `preview` stay. */
+  labelUpload(id: string, label: ObjectLabel): Promise<ObjectLabel>;
   label(ref: string): Promise<ObjectLabel>;
   /** Adds a preview to a label that has none (role custodian). */
   addPreview(ref: string, preview: NonNullable<ObjectLabel["preview"]>): Promise<ObjectLabel>;
@@ -118,14 +113,14 @@ export interface VaultClient {
   ): Promise<{ readonly cases: readonly Case[]; readonly next?: string }>;
   /** Makes or describes a case; with `isOpen`, closes or reopens one that exists (role custodian). */
   setCase(number: string, change?: { isOpen?: boolean; notes?: Notes; purpose?: string }): Promise<Case>;
-  /** Holds every exhibit that is in the case, now or later (role custodian). @throws NOT_FOUND, also before 0.7.0 */
+  /** Holds every exhibit that is in the case, now or later (role custodian). @throws NOT_FOUND */
   holdCase(number: string, order: string, purpose: string): Promise<Case>;
   /** The exhibits' own holds remain. Safe to repeat. @throws NOT_FOUND if the case never had that hold */
   releaseCase(number: string, order: string, purpose: string): Promise<Case>;
   /** The notary erases the exhibit seven days later (role custodian). @throws POLICY_RETAINED */
   approveDisposal(ref: string, purpose: string): Promise<VaultObject>;
   stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
-  /** What became of earlier uploads of the content with this SHA-256, in hexadecimal. @throws NOT_FOUND before 0.7.0 */
+  /** What became of earlier uploads of the content with this SHA-256, in hexadecimal. */
   findEarlierUploads(sha256: string): Promise<EarlierUploads>;
   /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
@@ -170,8 +165,6 @@ export interface VaultClient {
   rotate(options?: { readonly forget?: boolean }): Promise<VaultKeys>;
   sweep(): Promise<{ readonly uploads: number; readonly orphans: number }>;
 }
-
-const isRejectedByNotary = (error: unknown): boolean => isAttestryError(error) && error.code !== "UNAVAILABLE_SERVER";
 
 const tusHeaders = { "tus-resumable": "1.0.0" };
 
@@ -232,7 +225,7 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       await send({ path: `/v1/uploads/${id}`, method: "DELETE", headers: tusHeaders });
     },
     labelUpload: (id, label) =>
-      postJson(send, `/v1/uploads/${id}/label`, label).then(() => true, fallbackIf(isRejectedByNotary, false)),
+      postJson(send, `/v1/uploads/${id}/label`, label),
     label: (ref) => getJson(send, objectPath(ref, "/label"), []),
     addPreview: (ref, preview) => postJson(send, objectPath(ref, "/preview"), preview),
     addCase: (ref, number) => postJson(send, objectPath(ref, "/cases"), { number }),

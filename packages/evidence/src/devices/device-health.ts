@@ -4,7 +4,7 @@ import { judgeRecency } from "@attestry/platform/internal/system";
 
 export interface ReceivedReport {
   readonly report: DeviceReport;
-  /** Recorders of version 0.5 and earlier do not say this. */
+  /** A report may lack it. */
   readonly run?: DeviceRun | undefined;
   /** When it arrived, in whole seconds of Unix time. */
   readonly at: number;

@@ -45,7 +45,7 @@ const reportSchema = defineResource(
   },
   strict,
 );
-/** These are in the query, since notaries of version 0.5 refuse a body with members that they do not know. */
+/** The query of a report. */
 const runSchema = Type.Object({
   runningFor: Type.Optional({ ...countSchema, description: "Seconds since the recorder started" }),
   problemsFor: Type.Optional({ ...countSchema, description: "Seconds for which it has reported problems" }),

@@ -16,7 +16,7 @@ const stepsPerTick = 200;
 export interface ImportOutcome {
   readonly imported: number;
   readonly unchanged: number;
-  /** In a dry run: how many of `imported` would be in force today. Notaries up to version 0.6.0 do not say. */
+  /** In a dry run: how many of `imported` would be in force today. */
   readonly inForce?: number;
   readonly corrections?: FiledCorrections;
   /** Rows refused by the notary or before sending, in row order. */

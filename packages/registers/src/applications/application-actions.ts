@@ -258,7 +258,7 @@ async function checkApproval(
       await checkApprovals(placeholderStepHash(application.step), [approval], passkeyOrigin).catch(() =>
         Promise.reject(wasOvertaken ? outdatedSignatureError(application.number, partyOf(approval.key)) : error),
       );
-      const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that from version 0.2.0 on.`;
+      const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that.`;
       throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
     },
   );

@@ -18,9 +18,9 @@ test("only the uploader labels an upload; a label is private, set once, and eras
   assert.deepEqual(await reader.label(unlabelled.id), {});
 
   const id = await creator.beginUpload({ size: content.length });
-  assert.equal(await custodian.labelUpload(id, { file: { name: "another's" } }), false);
-  assert.equal(await creator.labelUpload(id, { preview: { thumbnail: btoa("<svg/>") } }), false);
-  assert.equal(await creator.labelUpload(id, { file }), true);
+  await assert.rejects(custodian.labelUpload(id, { file: { name: "another's" } }), { code: "POLICY_FORBIDDEN" });
+  await assert.rejects(creator.labelUpload(id, { preview: { thumbnail: btoa("<svg/>") } }), { code: "MALFORMED_REQUEST" });
+  assert.deepEqual(await creator.labelUpload(id, { file }), { file });
   await creator.labelUpload(id, { file: { name: "second thought" } });
   await creator.append(id, 0, content);
   await creator.commit(id, await server.statementOf(content), "filing");

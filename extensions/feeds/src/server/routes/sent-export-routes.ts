@@ -48,7 +48,6 @@ export async function sentExportRoutes(app: FastifyInstance, feeds: Feeds): Prom
       await feeds.readAsSender(principalOf(request), params.feed);
       const source = await receiveExport(query.name, streamBody(request.body));
       const answer = new PassThrough();
-      // Earlier notaries refuse an unknown parameter, so the wish is a header.
       const wantsProgress = request.headers["x-attestry-progress"] === "true";
       const timer = setInterval(() => {
         const progress = wantsProgress ? feeds.readProgress(params.feed) : undefined;

@@ -29,7 +29,7 @@ async function gatherSteps(digest: Uint8Array, context: JudgeContext): Promise<P
     return { claims: [{ kind: "step", result: incompleteResult("indexing", "reached") }], unchecked };
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // A notary without registers, or of an earlier version, has no such route.
+    // A notary without registers has no such route.
     if (error.code === "NOT_FOUND") return {};
     return { claims: [{ kind: "step", result: unreachableResult(error.message) }], unchecked };
   }

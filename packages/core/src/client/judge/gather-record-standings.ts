@@ -111,7 +111,7 @@ async function findAnswer(
     return await findScanStanding(scanDigest, connection, report);
   } catch (error) {
     if (!isAttestryError(error)) throw error;
-    // NOT_FOUND is no failure: a notary of an earlier version lacks this route, and no notary tells of a closed record.
+    // NOT_FOUND is no failure: a notary without registers lacks this route, and no notary tells of a closed record.
     return error.code === "NOT_FOUND" ? undefined : { incomplete: true };
   }
 }
@@ -199,8 +199,7 @@ export function recordStandingOfSteps(steps: readonly PaperStep[]): RecordAnswer
   const incomplete = steps.some((step) => step.incomplete) && ({ incomplete: true } as const);
   const endings = steps.flatMap(({ ended: step }) => {
     if (step === undefined || step.isPartly) return [];
-    // A notary of version 0.4.0 gives no reason. In that version, a correction ends a paper only on a court's order.
-    const { reason = step.name === "correct-index" ? "void" : "closed", registeredAt: at, instrument } = step;
+    const { reason = "closed", registeredAt: at, instrument } = step;
     const isMistake = isRecordedInError({ ended: step });
     return { reason, at, ...(instrument !== undefined && { instrument }), ...(isMistake && { isMistake }) };
   });

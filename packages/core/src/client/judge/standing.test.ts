@@ -89,7 +89,6 @@ test("a document has ended only if the whole effect of every step has", () => {
   assert.equal(reasonOf({ reason: "void" }, undefined), undefined, "it was recorded again");
   assert.equal(reasonOf({ reason: "void" }, { reason: "released" }), "released");
   assert.equal(reasonOf({ reason: "replaced", isPartly: true }), undefined);
-  assert.equal(reasonOf({ name: "correct-index" }), "void", "a notary of version 0.4.0 gives no reason");
 });
 
 test("an address without facts is in force only if its record is shown to be", () => {

@@ -14,7 +14,7 @@ type NewestRoot = { root: SignedRoot; revokedIssuers: EnrolledIssuer[] };
 
 /**
  * @returns the root, and the revoked issuers that it names
- * @throws UNAVAILABLE_LOG from a notary that is behind, UNAVAILABLE_SERVER from one without a map; VERIFY_UNTRUSTED; the errors of `NotaryClient`
+ * @throws UNAVAILABLE_LOG from a notary that is behind; VERIFY_UNTRUSTED; the errors of `NotaryClient`
  */
 export async function fetchNewestRoot(source: LogSource): Promise<NewestRoot> {
   const { notary, status, mirror } = source;
@@ -22,7 +22,7 @@ export async function fetchNewestRoot(source: LogSource): Promise<NewestRoot> {
   // The root in an entry's status proof covers that entry. Some entries, such as root statements, have no status proof.
   // Any record has one, even a record that does not exist, but its root may be a few seconds old.
   const fetchRecordProof = (): Promise<Uint8Array> =>
-    notary.recordStatusProof({ register: "-", record: "-" }).catch(explainNoMap);
+    notary.recordStatusProof({ register: "-", record: "-" });
   async function tryFetchRoot(): Promise<NewestRoot | undefined> {
     const proof = await withinRate(() =>
       // harmless: tried again
@@ -43,13 +43,6 @@ export async function fetchNewestRoot(source: LogSource): Promise<NewestRoot> {
     "UNAVAILABLE_LOG",
     "The notary states no root of its map that covers its newest entry and its revoked issuers.",
   );
-}
-
-function explainNoMap(error: unknown): never {
-  if (!isAttestryError(error) || error.code !== "NOT_FOUND") throw error;
-  const message =
-    "The notary gives no status proofs, which a mirror needs. Ask its operator to upgrade it to 0.2.0 or later.";
-  throw new AttestryError("UNAVAILABLE_SERVER", message, { cause: error });
 }
 
 /**

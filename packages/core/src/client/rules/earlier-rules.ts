@@ -30,7 +30,7 @@ export function createPreviousRulesFetcher(options: HttpOptions): FetchPreviousR
     const answer = await getJson<RegisterRules>(send, path, ["text"]).catch(
       fallbackIf(hasCode("NOT_FOUND"), undefined),
     );
-    // A notary up to 0.5.0 always answers with the rules in force.
+    // Callers walk back through the versions, so each answer must be older than the last.
     return answer && parseRulesOf(register, answer.text).version < version ? answer.text : undefined;
   };
 }

@@ -31,8 +31,8 @@ const grantSchema = defineResource("RestoredGrant", "Somebody or something that 
 });
 
 const decisionSchema = defineResource("RestoreDecision", "Whether the log can go on under its name", {
-  finding: Type.Enum(["whole", "unknown", "missing"], {
-    description: "A successor must begin. Only a notary of version 0.5 answers whole, and keeps its name.",
+  finding: Type.Enum(["unknown", "missing"], {
+    description: "Why a successor must begin",
   }),
   missingEntries: Type.Optional(Type.Integer({ description: "At least this many, if that is known" })),
   sightings: Type.Array(
