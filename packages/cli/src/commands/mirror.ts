@@ -38,8 +38,8 @@ const notes: readonly string[] = [
   "If the log's keys were stolen and replaced, give a trust file with the new keys. A successor log needs a new --to.",
   "If you upload the folder yourself, keep the order in docs/format/mirror.md, and delete old files last. No cache " +
     "may keep v1/status longer than --keep.",
-  "A mirror cannot ask a register's ledger for changes that the server has lost. If the server's version predates " +
-    "mirrors, a mirror can hide that a signer was revoked.",
+  "A mirror cannot ask a register's ledger for changes that the server has lost. If the log's root does not name " +
+    "the revoked signers, a mirror can hide that a signer was revoked.",
 ];
 
 export function configure(command: Command): void {

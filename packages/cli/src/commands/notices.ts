@@ -36,7 +36,11 @@ export function configure(command: Command): void {
 }
 
 async function sendTest({ output }: CommandContext, options: Options): Promise<ExitCode> {
-  const access = createAccessClient({ url: serverUrl(options.server), checkVersion: true, ...requiredTokenOptions(options) });
+  const access = createAccessClient({
+    url: serverUrl(options.server),
+    checkVersion: true,
+    ...requiredTokenOptions(options),
+  });
   const results = await access.sendTestNotice(options.to);
   if (results.length === 0)
     throw new AttestryError(

@@ -21,10 +21,10 @@ import {
   type SourceInput,
 } from "../recording/recorder-settings.ts";
 import { runRecorder } from "../recording/run-recorder.ts";
+import { upgradeDeviceFolder } from "../recording/upgrade-device-folder.ts";
 import { requiredTokenOptions, type TokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
-import { upgradeDeviceFolder } from "../recording/upgrade-device-folder.ts";
 import { type DeviceToken, readDeviceToken } from "../settings/device-token.ts";
 import { addIdentityOptions, type IdentityOptions } from "../settings/identity.ts";
 

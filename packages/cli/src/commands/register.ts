@@ -157,8 +157,7 @@ function addShow(command: Command): void {
       ...(standing?.laterInstruments && { laterInstruments: standing.laterInstruments }),
     });
     printRecord(record, output, links.linkedFrom, standing);
-    if (links.incomplete)
-      output.note("The server is still indexing, so records that link to this one may be missing.");
+    if (links.incomplete) output.note("The server is still indexing, so records that link to this one may be missing.");
     return 0;
   });
   addFind(command);

@@ -33,8 +33,8 @@ import type { PinnedLog } from "../settings/contact-notary.ts";
 import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
-import { erasedError } from "./erased-error.ts";
 import { endEntries, type FileEnding, isEndingDone } from "./end-entries.ts";
+import { erasedError } from "./erased-error.ts";
 import {
   type FileOutcome,
   type RegistrationNotes,
@@ -356,7 +356,11 @@ async function labelUpload(
   id: string,
 ): Promise<void> {
   const modifiedAt = reader.modifiedAt?.toISOString();
-  const details = { ...(modifiedAt && { modifiedAt }), ...(labelFolder && { folder: labelFolder }), ...(beside && { beside }) };
+  const details = {
+    ...(modifiedAt && { modifiedAt }),
+    ...(labelFolder && { folder: labelFolder }),
+    ...(beside && { beside }),
+  };
   await connection.vault.labelUpload(id, { file: { name: basename(path), ...details } });
 }
 

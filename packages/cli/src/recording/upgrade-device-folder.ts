@@ -29,7 +29,11 @@ export function upgradeDeviceFolder(data: string): void {
  * server may have moved since, and then its last URL has received the token already.
  */
 function findOwnServer(data: string): string | undefined {
-  const sources = new Set(loadPinStore(data).list().map(({ source }) => source));
+  const sources = new Set(
+    loadPinStore(data)
+      .list()
+      .map(({ source }) => source),
+  );
   const [source] = sources;
   const prefix = notarySource("");
   if (sources.size !== 1 || !source?.startsWith(prefix)) return undefined;

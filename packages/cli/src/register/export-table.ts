@@ -1,6 +1,6 @@
 /** `attestry register export`: a whole register as a table, CSV or GeoJSON, which imports again to the same records. */
 
-import { AttestryError, isAttestryError } from "@attestry/core";
+import { AttestryError } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, type OldRecord } from "@attestry/core/client";
 import { anyObject, tryParseJson, v } from "@attestry/core/internal/schema";
 import { parseRules } from "@attestry/core/register";

@@ -11,7 +11,9 @@ const formatWarning = (reason: string): string => `This may be out of date. ${sa
  * Client options for commands that print a notary's answers. If the notary is behind, the client warns once on standard
  * error, even with `--json`.
  */
-export function notaryClientOptions(server: string | undefined): Pick<HttpOptions, "url" | "onBehind" | "checkVersion"> {
+export function notaryClientOptions(
+  server: string | undefined,
+): Pick<HttpOptions, "url" | "onBehind" | "checkVersion"> {
   function onBehind(reason: string): void {
     if (!warnedOutputs.has(program.output)) process.stderr.write(`attestry: ${formatWarning(reason)}\n`);
     warnedOutputs.add(program.output);

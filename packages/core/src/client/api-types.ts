@@ -2309,8 +2309,8 @@ export interface Rescan {
 
 /** Whether the log can go on under its name */
 export interface RestoreDecision {
-  /** A successor must begin. Only a notary of version 0.5 answers whole, and keeps its name. */
-  readonly finding: "whole" | "unknown" | "missing";
+  /** Why a successor must begin */
+  readonly finding: "unknown" | "missing";
   /** At least this many, if that is known */
   readonly missingEntries?: number;
   readonly sightings: readonly {

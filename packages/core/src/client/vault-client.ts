@@ -224,8 +224,7 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     async cancelUpload(id): Promise<void> {
       await send({ path: `/v1/uploads/${id}`, method: "DELETE", headers: tusHeaders });
     },
-    labelUpload: (id, label) =>
-      postJson(send, `/v1/uploads/${id}/label`, label),
+    labelUpload: (id, label) => postJson(send, `/v1/uploads/${id}/label`, label),
     label: (ref) => getJson(send, objectPath(ref, "/label"), []),
     addPreview: (ref, preview) => postJson(send, objectPath(ref, "/preview"), preview),
     addCase: (ref, number) => postJson(send, objectPath(ref, "/cases"), { number }),

@@ -19,7 +19,9 @@ test("only the uploader labels an upload; a label is private, set once, and eras
 
   const id = await creator.beginUpload({ size: content.length });
   await assert.rejects(custodian.labelUpload(id, { file: { name: "another's" } }), { code: "POLICY_FORBIDDEN" });
-  await assert.rejects(creator.labelUpload(id, { preview: { thumbnail: btoa("<svg/>") } }), { code: "MALFORMED_REQUEST" });
+  await assert.rejects(creator.labelUpload(id, { preview: { thumbnail: btoa("<svg/>") } }), {
+    code: "MALFORMED_REQUEST",
+  });
   assert.deepEqual(await creator.labelUpload(id, { file }), { file });
   await creator.labelUpload(id, { file: { name: "second thought" } });
   await creator.append(id, 0, content);

@@ -21,8 +21,7 @@ export async function fetchNewestRoot(source: LogSource): Promise<NewestRoot> {
   const lastIndex = mirror === undefined ? (await findLogSize(source)) - 1 : -1;
   // The root in an entry's status proof covers that entry. Some entries, such as root statements, have no status proof.
   // Any record has one, even a record that does not exist, but its root may be a few seconds old.
-  const fetchRecordProof = (): Promise<Uint8Array> =>
-    notary.recordStatusProof({ register: "-", record: "-" });
+  const fetchRecordProof = (): Promise<Uint8Array> => notary.recordStatusProof({ register: "-", record: "-" });
   async function tryFetchRoot(): Promise<NewestRoot | undefined> {
     const proof = await withinRate(() =>
       // harmless: tried again
