@@ -62,6 +62,7 @@ test("a server of 0.6.0 is refused once, with the cause and the remedy", { skip 
   for (const line of [
     "verify deed.txt",
     "verify deed.txt map.txt",
+    "verify deed.txt --genuine",
     "verify new.txt",
     "notarize new.txt map.txt",
     "revoke deed.txt --reason error",

@@ -22,7 +22,10 @@ export async function* mergeGroups(
   yield batch;
 }
 
-/** Verifies a group's files, several at a time, and returns the reports in the files' order. */
+/**
+ * Verifies a group's files, several at a time, and returns the reports in the files' order.
+ * @throws UNSUPPORTED_SERVER
+ */
 export async function verifyGroup(
   outcomes: readonly HashOutcome[],
   locateProof: ProofLocator,
@@ -46,5 +49,14 @@ export async function verifyGroup(
     }
   };
   await Promise.all(Array.from({ length: concurrency }, verifyRemaining));
+
+  await checkOnlyServer(verifyContext);
   return results;
+}
+
+/** If the only server is too old, no file can be checked, so the run ends with one refusal instead of one for each file. */
+async function checkOnlyServer({ notaries }: VerifyContext): Promise<void> {
+  const connection = notaries?.length === 1 ? await notaries[0]?.reach() : undefined;
+  if (connection !== undefined && "error" in connection && connection.error.code === "UNSUPPORTED_SERVER")
+    throw connection.error;
 }

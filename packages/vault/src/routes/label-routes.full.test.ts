@@ -18,7 +18,7 @@ test("only the uploader labels an upload; a label is private, set once, and eras
   assert.deepEqual(await reader.label(unlabelled.id), {});
 
   const id = await creator.beginUpload({ size: content.length });
-  await assert.rejects(custodian.labelUpload(id, { file: { name: "another's" } }), { code: "POLICY_FORBIDDEN" });
+  await assert.rejects(custodian.labelUpload(id, { file: { name: "another's" } }), { code: "NOT_FOUND" });
   await assert.rejects(creator.labelUpload(id, { preview: { thumbnail: btoa("<svg/>") } }), {
     code: "MALFORMED_REQUEST",
   });
