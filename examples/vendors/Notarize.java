@@ -1,5 +1,5 @@
 // java Notarize.java FILE RECORD: notarizes the file, keeps its proof, and asks whether to rely on it.
-// It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. Java 17 has no JSON library: in your program, use the one that you have.
+// It reads ATTESTRY_SERVER and ATTESTRY_TOKEN. Java has no JSON library: in your program, use the one that you have.
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -7,6 +7,7 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.MessageDigest;
+import java.util.Arrays;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
@@ -16,7 +17,8 @@ public class Notarize {
 
   public static void main(String[] args) throws Exception {
     String file = args[0], record = args[1].replace("\\", "\\\\").replace("\"", "\\\"");
-    String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(Files.readAllBytes(Path.of(file))));
+    byte[] content = Files.readAllBytes(Path.of(file));
+    String sha256 = HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
     String notarized = post(request("/v1/notarize")
         .header("Authorization", "Bearer " + System.getenv("ATTESTRY_TOKEN"))
         .header("Idempotency-Key", sha256 + "-" + record),
@@ -25,9 +27,13 @@ public class Notarize {
     Files.write(Path.of(file + ".proof"), Base64.getDecoder().decode(proof));
     System.out.println("entry " + member(notarized, "entry"));
 
-    // The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
-    String answer = post(request("/v1/verify"),
-        "{\"sha256\":\"%s\",\"proof\":\"%s\",\"hasNoProofInside\":true}".formatted(sha256, proof));
+    // A PDF may hold a proof that was revoked, so the server must see the PDF itself.
+    boolean isPdf = new String(Arrays.copyOf(content, 4)).equals("%PDF");
+    String answer = isPdf
+        ? post(request("/v1/verify/pdf"),
+            "{\"pdf\":\"%s\",\"proof\":\"%s\"}".formatted(Base64.getEncoder().encodeToString(content), proof))
+        : post(request("/v1/verify"),
+            "{\"sha256\":\"%s\",\"proof\":\"%s\",\"hasNoProofInside\":true}".formatted(sha256, proof));
     boolean isReliable = Boolean.parseBoolean(member(answer, "isReliable"));
     System.out.println("reliable: " + isReliable);
     System.exit(isReliable ? 0 : 1);

@@ -7,7 +7,8 @@ using System.Text.Json;
 
 var (file, record) = (args[0], args[1]);
 using var http = new HttpClient { BaseAddress = new Uri(Environment.GetEnvironmentVariable("ATTESTRY_SERVER")!) };
-var sha256 = Convert.ToHexString(SHA256.HashData(File.ReadAllBytes(file)));
+var content = File.ReadAllBytes(file);
+var sha256 = Convert.ToHexString(SHA256.HashData(content));
 try
 {
     var notarized = await Post("/v1/notarize", new { sha256, subject = record },
@@ -16,8 +17,10 @@ try
     File.WriteAllBytes($"{file}.proof", proof);
     Console.WriteLine($"entry {notarized.GetProperty("entry").GetInt64()}");
 
-    // The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
-    var answer = await Post("/v1/verify", new { sha256, proof, hasNoProofInside = true });
+    // A PDF may hold a proof that was revoked, so the server must see the PDF itself.
+    var answer = content.AsSpan().StartsWith("%PDF"u8)
+        ? await Post("/v1/verify/pdf", new { pdf = content, proof })
+        : await Post("/v1/verify", new { sha256, proof, hasNoProofInside = true });
     var isReliable = answer.GetProperty("isReliable").GetBoolean();
     Console.WriteLine($"reliable: {isReliable}");
     return isReliable ? 0 : 1;

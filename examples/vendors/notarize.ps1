@@ -20,7 +20,12 @@ $notarized = Send-Json '/v1/notarize' @{ sha256 = $sha256; subject = $Record } $
 [IO.File]::WriteAllBytes("$File.proof", [Convert]::FromBase64String($notarized.proof))
 "entry $($notarized.entry)"
 
-# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
-$answer = Send-Json '/v1/verify' @{ sha256 = $sha256; proof = $notarized.proof; hasNoProofInside = $true } @{}
+# A PDF may hold a proof that was revoked, so the server must see the PDF itself.
+$content = [IO.File]::ReadAllBytes($File)
+$answer = if ([Text.Encoding]::ASCII.GetString($content, 0, [Math]::Min(4, $content.Length)) -ceq '%PDF') {
+  Send-Json '/v1/verify/pdf' @{ pdf = [Convert]::ToBase64String($content); proof = $notarized.proof } @{}
+} else {
+  Send-Json '/v1/verify' @{ sha256 = $sha256; proof = $notarized.proof; hasNoProofInside = $true } @{}
+}
 "reliable: $($answer.isReliable)"
 exit [int](-not $answer.isReliable)

@@ -25,14 +25,18 @@ def post(path: str, body: dict, headers: dict) -> dict:
 
 
 file, record = sys.argv[1:]
-sha256 = hashlib.sha256(Path(file).read_bytes()).hexdigest()
+content = Path(file).read_bytes()
+sha256 = hashlib.sha256(content).hexdigest()
 key = f"{sha256}-{quote(record)}"  # a header cannot hold every character
 headers = {"Authorization": f"Bearer {os.environ['ATTESTRY_TOKEN']}", "Idempotency-Key": key}
 notarized = post("/v1/notarize", {"sha256": sha256, "subject": record}, headers)
 Path(f"{file}.proof").write_bytes(base64.b64decode(notarized["proof"]))
 print(f"entry {notarized['entry']}")
 
-# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
-answer = post("/v1/verify", {"sha256": sha256, "proof": notarized["proof"], "hasNoProofInside": True}, {})
+# A PDF may hold a proof that was revoked, so the server must see the PDF itself.
+if content.startswith(b"%PDF"):
+    answer = post("/v1/verify/pdf", {"pdf": base64.b64encode(content).decode(), "proof": notarized["proof"]}, {})
+else:
+    answer = post("/v1/verify", {"sha256": sha256, "proof": notarized["proof"], "hasNoProofInside": True}, {})
 print(f"reliable: {answer['isReliable']}")
 sys.exit(not answer["isReliable"])

@@ -10,7 +10,7 @@ post() {
   path=$1 body=$2
   shift 2
   # curl tries again after a time-out, a 429 or a 503. The idempotency key makes that harmless.
-  answer=$(curl -sS --retry 3 --fail-with-body -H 'Content-Type: application/json' -d "$body" "$@" "$ATTESTRY_SERVER$path") ||
+  answer=$(printf %s "$body" | curl -sS --retry 3 --fail-with-body -H 'Content-Type: application/json' -d @- "$@" "$ATTESTRY_SERVER$path") ||
     { echo "refused: $answer" >&2; exit 1; }
 }
 
@@ -21,8 +21,12 @@ proof=$(echo "$answer" | member proof)
 echo "$proof" | base64 -d >"$file.proof"
 echo "entry $(echo "$answer" | member entry)"
 
-# The file is our own, so its hash is enough. Send a PDF that you received from others to /v1/verify/pdf.
-post /v1/verify "{\"sha256\":\"$sha256\",\"proof\":\"$proof\",\"hasNoProofInside\":true}"
+# A PDF may hold a proof that was revoked, so the server must see the PDF itself.
+if [ "$(head -c 4 "$file")" = %PDF ]; then
+  post /v1/verify/pdf "{\"pdf\":\"$(base64 <"$file" | tr -d '\n')\",\"proof\":\"$proof\"}"
+else
+  post /v1/verify "{\"sha256\":\"$sha256\",\"proof\":\"$proof\",\"hasNoProofInside\":true}"
+fi
 is_reliable=$(echo "$answer" | member isReliable)
 echo "reliable: $is_reliable"
 [ "$is_reliable" = true ]

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { randomBytes } from "node:crypto";
 import { cpSync, existsSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { testPdf } from "../../core/test-kit/pdf.ts";
 import { attestry, startNotary } from "./notary.ts";
 import { type Outcome, printed, run } from "./processes.ts";
 import type { Report } from "./report.ts";
@@ -50,6 +51,10 @@ export async function checkVendors(report: Report, python: Toolset, cwd: string)
     return `${said}; offline: ${summary}`;
   }
 
+  writeFileSync(join(cwd, "revoked.pdf"), testPdf("Revoked"));
+  await command("seal", "revoked.pdf");
+  await command("revoke", "revoked.sealed.pdf", "--reason", "issued in error");
+
   const examples: readonly (readonly [string, ...string[]])[] = [
     ["sh", "notarize.sh"],
     ["python3", "notarize.py"],
@@ -60,11 +65,13 @@ export async function checkVendors(report: Report, python: Toolset, cwd: string)
   for (const argv of examples)
     await report.check(
       argv[0],
-      `${argv.at(-1)} notarizes, verifies, and shows a refusal`,
+      `${argv.at(-1)} notarizes, verifies, sees a revoked proof in a PDF, and shows a refusal`,
       await installed(argv[0], env),
       async () => {
         const refused = await inFolder([...argv, "nuget.config", "2026-17"], { ATTESTRY_TOKEN: "atk_unknown" });
         assert.match(`${refused.code} ${refused.stderr}`, /^1 .*refused: .*Ask an administrator/s);
+        const revoked = await inFolder([...argv, "revoked.sealed.pdf", "2026-18"]);
+        assert.match(`${revoked.code} ${revoked.stdout}`, /^1 .*reliable: false/is);
         return use(argv);
       },
     );

@@ -1,6 +1,6 @@
 /** The notary's own verdict, for programs. The caller's credentials count only for the registers. */
 
-import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
+import { AttestryError, beginsLikePdf, decodeSavedProof, sha256 } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { describeResult, reportToJson } from "@attestry/core/internal/report";
@@ -70,7 +70,8 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
     },
     handler(request) {
       const pdf = parsePdf(request.body.pdf);
-      return verifyExhibit(request, { digest: sha256(pdf), content: contentOf(pdf) });
+      // Anything else, such as a ZIP archive, is not looked into, so it counts as a hash alone.
+      return verifyExhibit(request, { digest: sha256(pdf), ...(beginsLikePdf(pdf) && { content: contentOf(pdf) }) });
     },
   });
 }
