@@ -56,6 +56,11 @@ export function certifiedEntryOf({ subject }: Pick<StatementClaims, "subject">):
   return index === undefined ? undefined : Number(index);
 }
 
+/** Whether the subject is that of an exhibit's certificate in an evidence package (docs/format/package.md). */
+export function isPackageCertificate({ subject }: Pick<StatementClaims, "subject">): boolean {
+  return /^Package [\da-f]{20}\/[^/]+\/certificate\.pdf$/.test(subject);
+}
+
 /** @param order the number under which the court's order is recorded @param digest the hash of the paper itself */
 export function voidSubject(order: string, digest: Uint8Array): string {
   return `void:${order}:${encodeHex(digest)}`;

@@ -1,5 +1,6 @@
 /** The running notary, and its restricted mode. */
 
+export { endingByStatus, endingClaims } from "../notary/certificate-sealer.ts";
 export { createEntrySource } from "../notary/entry-summaries.ts";
 export { createGroupedRegistration } from "../notary/group-statements.ts";
 export type { Notary, NotaryOptions, NotaryStatus, WitnessOption } from "../notary/notary.ts";

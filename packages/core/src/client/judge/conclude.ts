@@ -10,7 +10,7 @@ import { isGenuine } from "./verdict-precedence.ts";
 interface ConcludeOptions {
   /** The content's hash, if it is of a kind that a counter records. */
   readonly scanDigest?: Uint8Array | undefined;
-  /** The file, in which an order's certified copy has its code. */
+  /** The file, in which an order's certified copy has its code, and a package's certificate names its entry. */
   readonly content?: Exhibit["content"];
   readonly attachments?: JudgeResult["attachments"];
 }
@@ -20,7 +20,7 @@ export async function conclude(
   context: JudgeContext,
   { scanDigest, content, attachments = [] }: ConcludeOptions,
 ): Promise<JudgedContent> {
-  let complete = await withNamedSources(gathered, context);
+  let complete = await withNamedSources(gathered, context, content);
   const notary = complete.claims.some(({ result }) => isGenuine(result)) ? await context.reach?.() : undefined;
   // The module is loaded on demand, since a page without a network never needs it.
   if (notary !== undefined && !("error" in notary))
@@ -35,6 +35,7 @@ export async function conclude(
     now: context.now ?? Math.floor(Date.now() / 1000),
     maxStatusAge: context.trust?.maxStatusAge,
     sources: (complete.sources ?? []).map((source) => source.result),
+    certified: complete.sources?.find((source) => source.isCertified)?.result,
     attachments: "refusal" in attachments ? [] : attachments,
   });
   return {

@@ -4,22 +4,29 @@
  */
 
 import { equalBytes } from "../../bytes.ts";
-import { type CopySource, certifiedEntryOf, sourcesOf } from "../../statement/capacity.ts";
+import type { Content } from "../../recording/random-access-content.ts";
+import { type CopySource, certifiedEntryOf, isPackageCertificate, sourcesOf } from "../../statement/capacity.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
 import { judgeSealedSource } from "./gather-sealed-file.ts";
 import { judge, tryParseProof } from "./judge-proof.ts";
 import type { JudgeContext, JudgeResult } from "./judge-types.ts";
+import { createReadPdf } from "./read-content.ts";
 import { isGenuine } from "./verdict-precedence.ts";
 
 /** The most sources that are followed. A source may be a copy too, and name others. */
 const maxSources = 32;
 
-export async function withNamedSources(gathered: Gathered, context: JudgeContext): Promise<Gathered> {
+/** @param content the file, if it is at hand */
+export async function withNamedSources(
+  gathered: Gathered,
+  context: JudgeContext,
+  content?: Content,
+): Promise<Gathered> {
   const results = [...gathered.claims, ...(gathered.sources ?? [])].map(({ result }) => result).filter(isGenuine);
   const parts: Partial<Gathered>[] = [];
   // The loop also visits the results that it adds.
   for (const copy of results) {
-    for (const source of listSources(copy, context)) {
+    for (const source of await listSources(copy, context, content)) {
       if (results.some((result) => isEntryOf(source, copy, result))) continue;
       if (parts.length === maxSources) return mergeGathered(gathered, ...parts, unanswered);
       const part = await followSource(source, copy, context);
@@ -33,13 +40,26 @@ export async function withNamedSources(gathered: Gathered, context: JudgeContext
 /** A copy's source, or the index of the entry that a certificate certifies. */
 type NamedSource = CopySource | number;
 
-function listSources({ report, proof }: JudgeResult, context: JudgeContext): NamedSource[] {
+async function listSources(
+  { report, proof, contact }: JudgeResult,
+  context: JudgeContext,
+  content: Content | undefined,
+): Promise<NamedSource[]> {
   const { role, capacity } = report?.issuedBy ?? {};
   const statement = (role === "notary" || capacity === "copy") && proof && tryParseProof(proof, context)?.statement;
   if (!statement) return [];
   if (capacity === "copy") return sourcesOf(statement);
+  if (isPackageCertificate(statement)) return contact === "reached" ? [await readPrintedEntry(content)] : [];
   const index = certifiedEntryOf(statement);
   return index === undefined ? [] : [index];
+}
+
+/** A package's certificate names its entry only in its own link, so that the log does not show what was disclosed. */
+async function readPrintedEntry(content: Content | undefined): Promise<NamedSource> {
+  const { findAddresses } = await import("../../document/pdf/find-addresses.ts");
+  const link =
+    content && (await createReadPdf(content)((pdf) => findAddresses(pdf).find(({ kind }) => kind === "entry")));
+  return link === undefined ? "elsewhere" : Number(link.subject);
 }
 
 /** Whether the result is that of the source's seal, or of the entry of the whole sealed file that outranked it. */

@@ -16,6 +16,8 @@ export interface StandingContext {
   readonly maxStatusAge?: number | undefined;
   /** The sealed documents that the content was made from. */
   readonly sources?: readonly JudgeResult[];
+  /** For a certificate: the source that it certifies. */
+  readonly certified?: JudgeResult | undefined;
   readonly attachments?: readonly JudgedAttachment[];
 }
 
@@ -34,21 +36,26 @@ export function isStatusCause(cause: UnknownCause): boolean {
 /** @param result as `decide` gives it */
 export function decideStanding(result: JudgeResult, context: StandingContext): Standing {
   if (!isGenuine(result)) return unknownStanding("unproven");
-  const { sources = [], attachments = [] } = context;
+  const { sources = [], certified, attachments = [] } = context;
   // Withdrawn sources are left out. A source that was only amended counts as withdrawn too, and `decide` has already
   // found that this does not matter.
   const sourceStandings = sources
     .filter((source) => isGenuine(source) && !isWithdrawn(source))
-    .map((source) => standingOfEntry(source, context))
-    .filter((standing) => standing.state !== "unknown" || !["unproven", "stored"].includes(standing.cause));
+    .flatMap((source) => standingsOfSource(standingOfEntry(source, context), source === certified));
   const hasEndedAttachment = attachments.some(({ answer }) => ["ended", "disputed"].includes(answer.standing.state));
   return worstStanding([
     standingOfEntry(result, context),
     ...disputesOf(result),
-    ...sourceStandings.map((standing) => (standing.state === "unknown" ? unknownStanding("source") : standing)),
+    ...sourceStandings,
     ...(result.unchecked?.includes("source") ? [unknownStanding("source")] : []),
     ...(hasEndedAttachment ? [unknownStanding("attachment")] : []),
   ]);
+}
+
+/** What a source's standing means for the content. The certificate of a stored file claims no more than that file. */
+function standingsOfSource(standing: Standing, isCertified: boolean): Standing[] {
+  if (standing.state !== "unknown" || (isCertified && standing.cause === "stored")) return [standing];
+  return ["unproven", "stored"].includes(standing.cause) ? [] : [unknownStanding("source")];
 }
 
 /**

@@ -12,6 +12,7 @@ import {
   type Statement,
   sha256,
 } from "@attestry/core";
+import type { EndReason } from "@attestry/core/client/judge";
 import { isPublicFileSubject } from "@attestry/core/file-subject";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import {
@@ -24,7 +25,7 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/core/manifest";
 import { readTrustDraft } from "@attestry/notary/internal/access-store";
 import { isOnlyStored } from "@attestry/notary/internal/log";
-import type { Notary } from "@attestry/notary/internal/notary";
+import { endingByStatus, endingClaims, type Notary } from "@attestry/notary/internal/notary";
 import type { AttributedRecord, Vault, VaultObject } from "@attestry/vault/internal/vault";
 import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
@@ -41,6 +42,8 @@ interface SignedDocument {
   readonly path: string;
   readonly bytes: Uint8Array;
   readonly contentType: string;
+  /** For a certificate: the ending that it prints. */
+  readonly ending?: EndReason | undefined;
 }
 
 const htmlDocument = (path: string, text: string): SignedDocument => ({
@@ -128,7 +131,7 @@ async function signPackage(
     trustDocument,
     ...exhibits.flatMap((exhibit) => [
       htmlDocument(`${exhibit.folder}/custody-report.html`, renderCustodyReport(description, exhibit)),
-      { path: `${exhibit.folder}/certificate.pdf`, bytes: exhibit.certificate, contentType: "application/pdf" },
+      certificateDocument(exhibit),
     ]),
     ...(await Array.fromAsync(exhibits, (exhibit) => listWithheldEvents(deps, exhibit))).flat(),
   ];
@@ -143,10 +146,14 @@ async function signPackage(
     ...[...documents, ...events].map(({ path, bytes }): ListedFile => [path, encodeHex(sha256(bytes))]),
   ];
   const manifest = { path: manifestName, bytes: encodeManifest(manifestFiles), contentType: manifestContentType };
-  const registeredDocuments = await mapInBatches([...documents, manifest], async ({ path, bytes, contentType }) => {
-    const { index } = await access.notaryIssuer.register(bytes, { contentType, subject: `Package ${id}/${path}` });
-    return { path, bytes, entryIndex: index };
-  });
+  const registeredDocuments = await mapInBatches(
+    [...documents, manifest],
+    async ({ path, bytes, contentType, ending }: SignedDocument) => {
+      const claims = { contentType, subject: `Package ${id}/${path}`, ...endingClaims(bytes, ending) };
+      const { index } = await access.notaryIssuer.register(bytes, claims);
+      return { path, bytes, entryIndex: index };
+    },
+  );
   const trustFile = parseTrustFile(decodeUtf8(trustDocument.bytes));
   const lastIndex = Math.max(...registeredDocuments.map(({ entryIndex }) => entryIndex));
   const unconfirmedBy = isConfirmed ? await awaitWitnesses(notary, lastIndex, trustFile) : [];
@@ -169,6 +176,16 @@ async function signPackage(
   ]);
   const name = `evidence-${formatLocalDay(description.madeAt, timeZone ?? "UTC")}-${id.slice(0, 6)}`;
   return buildArchive({ name, by, list }, [...membersWithProofs.flat(), ...vaultMembers]);
+}
+
+function certificateDocument({ id, folder, certificate, files }: DescribedExhibit): SignedDocument {
+  const status = files.find(({ object }) => object.id === id)?.standing ?? "unknown";
+  return {
+    path: `${folder}/certificate.pdf`,
+    bytes: certificate,
+    contentType: "application/pdf",
+    ending: endingByStatus[status],
+  };
 }
 
 /** A proof without its file would count as a difference from the manifest, so these proofs are inside a signed list. */

@@ -1,10 +1,12 @@
 /** An entry's certificate for people, as a PDF. */
 import { AttestryError, parseProofFile } from "@attestry/core";
+import type { EndReason } from "@attestry/core/client/judge";
 import { networkOf } from "@attestry/platform/internal/http";
 import { isLoopback } from "@attestry/platform/internal/system";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import type { CertificateOptions } from "../../pdf/certificate.ts";
 import { printQueueLimits } from "../../pdf/printer.ts";
-import { type CertificateIssuer, createCertificateSealer } from "../certificate-sealer.ts";
+import { type CertificateIssuer, createCertificateSealer, endingByStatus } from "../certificate-sealer.ts";
 import { isOriginalWithdrawn } from "../original-status.ts";
 import { certificateQuerySchema, indexParamsSchema } from "./entry-schemas.ts";
 import { judgeAsCaller } from "./judge-as-caller.ts";
@@ -33,6 +35,15 @@ export async function certificateRoutes(
     const { subject, contentType = "", digest } = parseProofFile(proof).statement;
     if (!subject.startsWith("register:") || contentType.startsWith("application/vnd.attestry")) return undefined;
     return (await judgeAsCaller({ proof, digest, isOfEntry: true }, { app, request, notary, base })).judgment;
+  }
+
+  async function findEnding(
+    index: number,
+    { judgment, isOriginalWithdrawn }: Pick<CertificateOptions, "judgment" | "isOriginalWithdrawn">,
+  ): Promise<EndReason | undefined> {
+    if (judgment?.standing.state === "ended") return judgment.standing.reason;
+    const [status = "unknown"] = await notary.statusesOf([await notary.entry(index)]);
+    return endingByStatus[status] ?? (isOriginalWithdrawn ? "revoked" : undefined);
   }
 
   app.get("/v1/entries/:index/certificate.pdf", {
@@ -68,7 +79,8 @@ export async function certificateRoutes(
       const isTrustedClient = request.principal !== undefined || (anonymousNetwork === undefined && isLocalAddress);
       // Sealing the PDF adds an entry to the log, so it is not done for an untrusted client or for a HEAD request.
       const shouldSeal = isOwnAddress && isTrustedClient && request.method === "GET";
-      return sealCertificate !== undefined && shouldSeal ? sealCertificate(pdf, index) : pdf;
+      if (sealCertificate === undefined || !shouldSeal) return pdf;
+      return sealCertificate(pdf, index, await findEnding(index, options));
     },
   });
 }
