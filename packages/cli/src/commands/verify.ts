@@ -6,6 +6,7 @@ import { standardInput } from "../files/walk-files.ts";
 import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addOptions } from "../option-table.ts";
 import { withCheckMarkRule } from "../terminal/check-marks.ts";
+import { withListedFolders } from "../verify/manifest-tracker.ts";
 import { verifyStandardInput } from "../verify-command/standard-input.ts";
 import { createVerifyContext } from "../verify-command/verify-context.ts";
 import { verifyFiles } from "../verify-command/verify-files.ts";
@@ -72,9 +73,10 @@ export function configure(command: Command): void {
 async function verifyPaths(
   { output }: CommandContext,
   options: VerifyOptions,
-  paths: readonly string[],
+  namedPaths: readonly string[],
 ): Promise<ExitCode> {
-  checkVerifyOptions(paths, options);
+  checkVerifyOptions(namedPaths, options);
+  const paths = withListedFolders(namedPaths);
   const locateProof = createProofLocator(paths, options.proof);
 
   const context = await createVerifyContext(paths, options, output);

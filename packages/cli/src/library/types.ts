@@ -249,6 +249,8 @@ export interface VerifyFolderOptions
 export interface FolderVerification {
   /** The answer: the folder is complete, and you may rely on every file in it. */
   readonly isReliable: boolean;
+  /** The folder is complete and unchanged, even if some of its files have ended. */
+  readonly isGenuine: boolean;
   /** `verified` if every one of `files` is; otherwise the first other verdict. */
   readonly verdict: FileVerification["verdict"];
   /** `in_force` if every one of `files` is; otherwise the first that is `ended`, or else `disputed`, or else `unknown`. */

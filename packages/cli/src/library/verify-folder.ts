@@ -21,7 +21,7 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
     throw folderError("is not a folder. For a file, call verifyFile.");
   const { proofs, exclude } = options;
   const context = { ...toVerifyContext(options), cache: createVerifyCache() };
-  const manifests = createManifestTracker({ paths: [folder], exclude, requiresManifest: true });
+  const manifests = createManifestTracker({ paths: [folder], exclude, requiresManifest: true, context });
   const problems: AttestryError[] = [];
   const events = { onProblem: (_path: string, error: AttestryError) => void problems.push(error), onSkipped() {} };
   const documents: FileInFolder[] = [];
@@ -44,5 +44,13 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
   const verdict = files.find((file) => file.verdict !== "verified")?.verdict ?? "verified";
   const standing = worstStanding(files.map((file) => file.standing));
   const isReliable = files.every((file) => file.isReliable);
-  return { isReliable, verdict, standing, files, ...(files.some((file) => file.unanswered) && { unanswered: true }) };
+  const isGenuine = files.every((file) => file.isGenuine);
+  return {
+    isReliable,
+    isGenuine,
+    verdict,
+    standing,
+    files,
+    ...(files.some((file) => file.unanswered) && { unanswered: true }),
+  };
 }

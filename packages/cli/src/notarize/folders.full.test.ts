@@ -15,6 +15,7 @@ import {
 import { dirname, join, relative } from "node:path";
 import { test } from "node:test";
 import { testMail, testZip } from "../../../core/test-kit/containers.ts";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -130,6 +131,45 @@ test("a folder or archive fails if its manifest was removed too, also for files 
 
   for (const path of globSync(at("robbery/**/*.proof"))) rmSync(path);
   assert.deepEqual(await faults("robbery"), [1, "robbery/attestry-manifest.txt not_found"], "the log has the mark");
+});
+
+test("a manifest is compared with its folder if it is one of the named files, or above the named folder", async () => {
+  write("fraud/1.txt", "fraud/2.txt", "fraud/photos/3.txt", "fraud/photos/4.txt");
+  await attestry("notarize", "fraud", "--manifest");
+  const allNames = () => globSync("fraud/*", { cwd: home });
+  assert.deepEqual(await faults(...allNames()), [0]);
+
+  for (const path of globSync(at("fraud/2.txt*"))) rmSync(path);
+  for (const names of [allNames(), ["fraud/*"]])
+    assert.deepEqual(await faults(...names), [1, "fraud/attestry-manifest.txt altered"]);
+  assert.deepEqual(await faults("fraud/photos"), [0], "the subfolder is whole");
+
+  for (const path of globSync(at("fraud/photos/4.txt*"))) rmSync(path);
+  assert.deepEqual(await faults("fraud/photos"), [1, `${at("fraud/attestry-manifest.txt")} altered`]);
+
+  for (const path of globSync(at("fraud/attestry-manifest.txt*"))) rmSync(path);
+  write("fraud/attestry-manifest.txt");
+  assert.deepEqual(await faults("fraud/photos"), [1, `${at("fraud/attestry-manifest.txt")} not_found`]);
+  rmSync(at("fraud/attestry-manifest.txt"));
+  mkdirSync(at("fraud/attestry-manifest.txt"));
+  assert.deepEqual(await faults("fraud/photos"), [1, "fraud/photos/attestry-manifest.txt not_found"]);
+});
+
+test("an archived folder stays genuine when its list is replaced, and a sealed PDF needs no list", async () => {
+  write("deeds/1.txt", "deeds/2.txt", "inbox/note.txt");
+  writeFileSync(at("deeds/deed.pdf"), testPdf("Deed"));
+  await attestry("notarize", "deeds", "--manifest");
+  cpSync(at("deeds"), at("archived"), { recursive: true });
+  write("deeds/3.txt");
+  await attestry("notarize", "deeds", "--manifest");
+  assert.deepEqual(await faults("archived"), [1, "archived/attestry-manifest.txt superseded"]);
+  assert.equal((await faults("archived", "--genuine"))[0], 0);
+  for (const path of globSync(at("archived/2.txt*"))) rmSync(path);
+  assert.equal((await faults("archived", "--genuine"))[0], 1);
+
+  await attestry("notarize", "inbox");
+  assert.equal((await attestry("seal", "deeds/deed.pdf", "--out", "inbox/deed.pdf")).code, 0);
+  assert.deepEqual(await faults("inbox"), [0]);
 });
 
 test("a manifest covers every file whatever its name, in a folder or an archive", async () => {

@@ -54,11 +54,17 @@ export function withAnswersOfContents(path: string, report: FileReport): FileRep
 
   const clipReports = createClipReportTracker([]);
   const documents = listPrintedReports(path, report).filter((document) => !clipReports.defer(document.path, document));
-  const counted = [...documents, ...clipReports.finish().flatMap(({ report, caveat }) => (caveat ? [] : report))];
+  const counted = [
+    ...documents,
+    ...clipReports.finish().flatMap(({ path, report, caveat }) => (caveat ? [] : { ...report, path })),
+  ];
+  const unreliable = counted.find(({ isReliable }) => !isReliable);
 
   return {
     ...report,
-    isReliable: counted.every(({ isReliable }) => isReliable),
+    summary:
+      unreliable === undefined ? "You may rely on every document in it." : `${unreliable.path}: ${unreliable.summary}`,
+    isReliable: unreliable === undefined,
     isGenuine: counted.every(({ isGenuine }) => isGenuine),
   };
 }

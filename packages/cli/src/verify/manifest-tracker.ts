@@ -1,6 +1,6 @@
 /** Compares folders with their manifests. The result is part of the verdict on the manifest itself. */
 
-import { existsSync, statSync } from "node:fs";
+import { existsSync, globSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestName } from "@attestry/core";
 import { judgeFolder } from "@attestry/core/internal/judge";
@@ -10,9 +10,9 @@ import { toComparablePath } from "../files/bag-paths.ts";
 import { listHiddenFiles } from "../files/hidden-files.ts";
 import { readManifest } from "../files/read-manifest.ts";
 import { formatNumber } from "../terminal/progress.ts";
-import { listManifestPathsAbove } from "./is-packaged.ts";
-import type { FileReport } from "./judge-exhibit.ts";
+import type { FileReport, VerifyContext } from "./judge-exhibit.ts";
 import { missingManifestReport, removedManifestReason } from "./missing-files.ts";
+import { findOuterManifest, judgeOuterManifest } from "./outer-manifest.ts";
 
 export interface ManifestTracker {
   /** Records a file that was found on the disk, with its hash if it could be read. */
@@ -22,8 +22,8 @@ export interface ManifestTracker {
   /** Records a document that was given a verdict. @param isInContainer whether the document is in a mail or archive */
   addDocument(name: string, report: FileReport, isInContainer: boolean): void;
   /**
-   * Returns the deferred reports. It adds a report for a missing manifest, if the options or a document's proof call
-   * for one.
+   * Returns the deferred reports. If the options or a document's proof call for a manifest that is not among them,
+   * it adds a report on the manifest above the folder, or on the missing one.
    */
   finish(): Promise<(readonly [path: string, report: FileReport | AttestryError])[]>;
 }
@@ -33,9 +33,33 @@ export interface ManifestTrackerOptions {
   readonly paths: readonly string[];
   readonly exclude: readonly string[] | undefined;
   readonly requiresManifest: boolean;
+  readonly context: VerifyContext;
 }
 
-export function createManifestTracker({ paths, exclude, requiresManifest }: ManifestTrackerOptions): ManifestTracker {
+/**
+ * Replaces the files of a folder by the folder itself, if its manifest is among several named files. So `verify case/*`
+ * compares the files with their manifest, as `verify case` does.
+ */
+export function withListedFolders(paths: readonly string[]): readonly string[] {
+  const named = paths.flatMap((path) => (existsSync(path) ? path : globSync(path)));
+  const manifests = named.length < 2 ? [] : named.filter((path) => basename(path) === manifestName);
+  if (manifests.length === 0) return paths;
+
+  const comparableManifests = manifests.map(toComparablePath);
+  const others = paths.filter((path) => !isCovered(toComparablePath(path), comparableManifests));
+  return [...new Set([...manifests.map(dirname), ...others])];
+}
+
+function isCovered(path: string, manifestPaths: readonly string[]): boolean {
+  return manifestPaths.some((manifest) => path === manifest || belowManifest(manifest, path) !== undefined);
+}
+
+export function createManifestTracker({
+  paths,
+  exclude,
+  requiresManifest,
+  context,
+}: ManifestTrackerOptions): ManifestTracker {
   const rootManifestPaths = paths
     .filter((path) => statSync(path, { throwIfNoEntry: false })?.isDirectory())
     .map((path) => toComparablePath(join(path, manifestName)));
@@ -44,8 +68,6 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
   const manifests: string[] = [];
   const documents: string[] = [];
   const listedDocuments: string[] = [];
-  const isCovered = (path: string, manifestPaths: readonly string[]): boolean =>
-    manifestPaths.some((manifest) => path === manifest || belowManifest(manifest, path) !== undefined);
   const compare = ([path, report]: [string, FileReport]): [string, FileReport | AttestryError] => {
     try {
       return [path, compareWithFolder(report, toComparablePath(path), readManifest(path), files)];
@@ -53,17 +75,35 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
       return [path, asAttestryError(error)];
     }
   };
-  const reportMissingManifest = (): [string, FileReport][] => {
-    const isUncovered = (name: string): boolean => !isCovered(toComparablePath(name), manifests);
-    const required = documents.find(isUncovered);
-    // Whoever names a subfolder of a listed folder asks only about that subfolder.
-    const document =
-      required ?? listedDocuments.find((name) => isUncovered(name) && !listManifestPathsAbove(name).some(existsSync));
-    if (document === undefined) return [];
+  const isUncovered = (name: string): boolean => !isCovered(toComparablePath(name), manifests);
+  const isInNamedFolder = ([path]: PresentFile): boolean => isCovered(path, rootManifestPaths);
 
-    const reason = required === undefined ? removedManifestReason : `No manifest covers ${document}`;
-    return [[join(dirname(document), manifestName), missingManifestReport(reason)]];
-  };
+  /** Reports on a manifest above the named folders, unless it is in force and they have exactly its files. */
+  async function compareWithOuter(path: string): Promise<[string, FileReport | AttestryError][]> {
+    try {
+      const { bytes, report, listedFiles } = await judgeOuterManifest(path, context);
+      const presentFiles = [...files.filter(isInNamedFolder), ...listedFiles.filter((file) => !isInNamedFolder(file))];
+      const compared = compareWithFolder(report, toComparablePath(path), bytes, presentFiles);
+      return compared.isReliable ? [] : [[path, compared]];
+    } catch (error) {
+      return [[path, asAttestryError(error)]];
+    }
+  }
+
+  async function reportUncovered(): Promise<[string, FileReport | AttestryError][]> {
+    const reportMissing = (document: string, reason: string): [string, FileReport][] => [
+      [join(dirname(document), manifestName), missingManifestReport(reason)],
+    ];
+    const required = documents.find(isUncovered);
+    if (required !== undefined) return reportMissing(required, `No manifest covers ${required}`);
+
+    const byManifest = Map.groupBy(listedDocuments.filter(isUncovered), findOuterManifest);
+    const reports = await Array.fromAsync(byManifest, ([path, [document = ""]]) =>
+      path === undefined ? reportMissing(document, removedManifestReason) : compareWithOuter(path),
+    );
+    return reports.flat();
+  }
+
   return {
     addFile(path, digest) {
       if (rootManifestPaths.length > 0) files.push([toComparablePath(path), digest && encodeHex(digest)]);
@@ -82,10 +122,10 @@ export function createManifestTracker({ paths, exclude, requiresManifest }: Mani
       if (isInside && isManifestPath(name)) manifests.push(toComparablePath(name));
     },
     async finish() {
-      const hiddenEntries = deferred.length === 0 ? [] : await listHiddenFiles(paths, exclude);
+      const hiddenEntries = deferred.length + listedDocuments.length === 0 ? [] : await listHiddenFiles(paths, exclude);
       for (const [path, hash] of new Map(hiddenEntries.map(([path, hash]) => [toComparablePath(path), hash])))
         files.push([path, hash]);
-      return [...deferred.map(compare), ...reportMissingManifest()];
+      return [...deferred.map(compare), ...(await reportUncovered())];
     },
   };
 }

@@ -3,7 +3,7 @@
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
 import { once } from "node:events";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { basename, join } from "node:path";
@@ -36,6 +36,8 @@ assert.equal((await run(["trust", "new", "--out", "trust.json", ...notaryArgs], 
 interface Entry {
   readonly index: number;
   hasEnded: boolean;
+  /** Set if the permit office did not sign the entry, and so cannot end it. */
+  readonly isByAnother?: boolean;
 }
 
 interface Document {
@@ -49,6 +51,8 @@ interface Document {
   readonly isSealed?: boolean;
   /** Set if the document is an archive with a proof of its own, and only a document inside it has `entry`. */
   readonly isWrapper?: boolean;
+  /** Set if the document or its proof shows, without a network, that the entry has ended. */
+  readonly showsEnding?: boolean | undefined;
 }
 
 interface World {
@@ -96,7 +100,7 @@ async function issue(world: World, { kind, isForged }: { kind: "txt" | "pdf" | "
 
 async function end(world: World, { choice, isReplaced }: { choice: number; isReplaced: boolean }) {
   const entry = pick(world.documents.filter(isSound), choice)?.entry;
-  if (entry === undefined || entry.hasEnded) return undefined;
+  if (entry === undefined || entry.hasEnded || entry.isByAnother) return undefined;
   const request = { entry: entry.index, reason: "issued in error" };
   if (isReplaced) await post("/v1/supersede", { ...request, sha256: hash("sha256", `${entry.index}`) }, permits.token);
   else await post("/v1/revoke", request, permits.token);
@@ -116,7 +120,7 @@ async function downloadCertificate(world: World, { choice }: { choice: number })
   const entry = pick(world.documents.filter(isSound), choice)?.entry;
   if (entry === undefined) return undefined;
   const bytes = await (await fetch(`${notary.url}/v1/entries/${entry.index}/certificate.pdf`)).bytes();
-  const name = addDocument(world, newName(world, "pdf"), { bytes, entry, isSealed: true });
+  const name = addDocument(world, newName(world, "pdf"), { bytes, entry, isSealed: true, showsEnding: entry.hasEnded });
   return `download ${name}, the certificate of entry ${entry.index}`;
 }
 
@@ -127,8 +131,32 @@ async function pack(world: World, choices: { choice: number; extension: "zip" | 
   const name = newName(world, extension);
   const bytes = (extension === "zip" ? testZip : testMail)([[`${name}.pdf`, document.bytes]]);
   const proof = isWrapper ? (await notarize(bytes, archive)).proof : undefined;
-  addDocument(world, name, { bytes, proof, entry: document.entry, isWrapper });
+  addDocument(world, name, { bytes, proof, entry: document.entry, isWrapper, showsEnding: document.showsEnding });
   return `send ${basename(document.path)} in ${name}${isWrapper ? ", with a proof" : ""}`;
+}
+
+async function refreshProof(world: World, { choice }: { choice: number }) {
+  const texts = world.documents.filter((document) => isSound(document) && document.path.endsWith(".txt"));
+  const document = pick(texts, choice);
+  if (document === undefined) return undefined;
+  const proof = await (await fetch(`${notary.url}/v1/entries/${document.entry.index}/proof`)).bytes();
+  const name = addDocument(world, newName(world, "txt"), { ...document, proof, showsEnding: document.entry.hasEnded });
+  return `refresh the proof of ${basename(document.path)} as ${name}`;
+}
+
+/** Lists a folder of two exhibits, and sends it as a ZIP archive without the files whose names begin with `removed`. */
+async function sendFolder(world: World, { removed }: { removed: readonly string[] }) {
+  const name = newName(world, "zip");
+  const folder = join(world.folder, `${name}.files`);
+  mkdirSync(folder);
+  for (const exhibit of ["1.txt", "2.txt"]) writeFileSync(join(folder, exhibit), `${exhibit} of ${name}`);
+  const { values } = await runJson(["notarize", folder, "--manifest", ...notaryArgs], { home });
+
+  const kept = readdirSync(folder).filter((file) => !removed.some((start) => file.startsWith(start)));
+  const bytes = testZip(kept.map((file) => [file, readFileSync(join(folder, file))]));
+  const entry = { index: values[0].index, hasEnded: false, isByAnother: true };
+  addDocument(world, name, { bytes, entry, flaw: removed.length > 0 ? "changed" : undefined });
+  return `send a listed folder as ${name}, without [${removed}]`;
 }
 
 function change(world: World, { choice }: { choice: number }) {
@@ -152,6 +180,8 @@ const events = [
   defineEvent(2, { choice: anyOne, keepsProof: oneIn(2) }, notarizeAgain),
   defineEvent(2, { choice: anyOne }, downloadCertificate),
   defineEvent(2, { choice: anyOne, extension: fc.constantFrom("zip", "eml"), isWrapper: oneIn(2) }, pack),
+  defineEvent(2, { choice: anyOne }, refreshProof),
+  defineEvent(2, { removed: fc.constantFrom<string[]>([], ["2.txt"], ["2.txt", "attestry-manifest"]) }, sendFolder),
   defineEvent(1, { choice: anyOne }, change),
   defineEvent(1, {}, failDownload),
 ];
@@ -174,15 +204,18 @@ async function checkCommand(document: Document, expected: number): Promise<void>
   assert.equal(await verify("--server", notary.url), expected, "the command");
   assert.equal(await verify("--server", notary.url, "--genuine"), isGenuine ? 0 : 1, "--genuine");
   assert.notEqual(await verify("--server", failingUrl), 0, "while the server is down");
-  assert.equal((await verify("--offline")) === 0, isGenuine, "offline, with pinned keys");
-  assert.equal((await verify("--offline", "--trust", "trust.json")) === 0, isGenuine, "offline, with a trust file");
+  const passesOffline = isGenuine && !document.showsEnding;
+  assert.equal((await verify("--offline")) === 0, passesOffline, "offline, with pinned keys");
+  assert.equal((await verify("--offline", "--trust", "trust.json")) === 0, passesOffline, "offline, with a trust file");
   for (const question of [[], ["--genuine"]])
     assert.notEqual(await verify("--offline", "--data", "stranger", ...question), 0, "with no one to vouch for it");
 }
 
 async function checkPrograms({ path, bytes, proof, flaw }: Document, isReliable: boolean): Promise<void> {
   const reader = { server: notary.url, data: join(home, "reader") };
-  assert.partialDeepStrictEqual(await verifyFile(path, reader), { isReliable, isGenuine: !flaw }, "the library");
+  const answer = await verifyFile(path, reader);
+  assert.partialDeepStrictEqual(answer, { isReliable, isGenuine: !flaw }, "the library");
+  if (isReliable) assert.doesNotMatch(answer.summary, /Do not rely/);
 
   const given = { ...(proof && { proof: proof.toBase64() }) };
   const byHash = await post("/v1/verify", { sha256: hash("sha256", bytes), ...given });
@@ -190,6 +223,8 @@ async function checkPrograms({ path, bytes, proof, flaw }: Document, isReliable:
 
   if (path.endsWith(".pdf") && bytes.length > 0)
     assert.equal((await post("/v1/verify/pdf", { pdf: bytes.toBase64(), ...given })).isReliable, isReliable, "HTTP");
+  if (path.endsWith(".zip") && !isReliable)
+    assert.ok(!(await post("/v1/verify/pdf", { pdf: bytes.toBase64(), ...given })).isReliable, "HTTP, for an archive");
   if (path.endsWith(".txt")) {
     const request = { sha256: hash("sha256", bytes), hasNoProofInside: true, ...given };
     assert.equal((await post("/v1/verify", request)).isReliable, isReliable, "HTTP, for a plain file");
@@ -230,5 +265,14 @@ test("a revocation reaches an archive's entry and a certificate, and no one vouc
   await end(world, { choice: 0, isReplaced: false });
   await issue(world, { kind: "txt", isForged: true });
   await failDownload(world);
+  await checkPromises(world);
+});
+
+test("an ending that a certificate prints counts offline, also inside an archive, and a folder must be whole", async () => {
+  const world = await startStory();
+  await end(world, { choice: 0, isReplaced: false });
+  await downloadCertificate(world, { choice: 0 });
+  await pack(world, { choice: 1, extension: "zip", isWrapper: true });
+  await sendFolder(world, { removed: ["2.txt"] });
   await checkPromises(world);
 });

@@ -114,12 +114,18 @@ async function gatherSeals(
   return { sources };
 }
 
-function judgeSeal(
+/** A sealed PDF travels alone, so it needs no manifest, even if one listed its original. */
+async function judgeSeal(
   seal: HashedRange & Pick<HashedSeal, "proof">,
   context: JudgeContext,
   readPdf: ReadPdf,
 ): Promise<JudgeResult> {
-  return judge({ proof: seal.proof, digest: seal.digest }, { ...context, rehash: rehashOriginal(readPdf, seal) });
+  const query = { proof: seal.proof, digest: seal.digest };
+  const result = await judge(query, { ...context, rehash: rehashOriginal(readPdf, seal) });
+  if (!result.report?.statement?.isListed) return result;
+
+  const { isListed: _, ...statement } = result.report.statement;
+  return { ...result, report: { ...result.report, statement } };
 }
 
 /**

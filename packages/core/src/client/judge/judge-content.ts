@@ -5,8 +5,6 @@
  * PDFs is not, so that an open page verifies one without a network.
  */
 
-import { equalBytes } from "../../bytes.ts";
-import { sha256 } from "../../crypto/index.ts";
 import { isContainerName } from "../../document/container-name.ts";
 import { isPdfCutShort } from "../../document/pdf-cut-short.ts";
 import type { Content } from "../../recording/random-access-content.ts";
@@ -14,7 +12,7 @@ import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
 import { conclude } from "./conclude.ts";
 import { gatherFile } from "./gather-file.ts";
 import { gatherPdf } from "./gather-pdf.ts";
-import { tryParseProof } from "./judge-proof.ts";
+import { isHashOfEmpty, tryParseProof } from "./judge-proof.ts";
 import type { ContainerFindings, Exhibit, JudgeContext, JudgedContent, JudgeResult } from "./judge-types.ts";
 import {
   createReadPdf,
@@ -122,9 +120,8 @@ const emptyFileResult: JudgeResult = {
   ...emptyResultDetails,
 };
 
-/** All empty files have one hash, and so has the start of every recording. A search would find a stranger's entry. */
 function isEmptyWithoutProof({ digest, proof, record }: Exhibit): boolean {
-  return (proof ?? record) === undefined && digest !== undefined && equalBytes(digest, sha256(new Uint8Array()));
+  return (proof ?? record) === undefined && digest !== undefined && isHashOfEmpty(digest);
 }
 
 /** Gathers the claims on content by its bytes: as a whole, by a recording's segments, or by the seals in a PDF. */

@@ -18,13 +18,15 @@ import { emptyResultDetails } from "./verdict-precedence.ts";
 type ManifestInput = Omit<ManifestQuestion, "statement">;
 
 /**
- * Compares a verified manifest with the files beside it. A difference limits the manifest's verdict. A manifest with
- * any other verdict keeps it, and does not show that the folder is genuine.
+ * Compares a manifest with the files beside it. A difference limits a verified manifest's verdict. A manifest with any
+ * other verdict keeps it. If it was only replaced or revoked, it still shows whether the folder is genuine.
  * @param result the result for the manifest as a file
  */
 export function withFolderComparison(result: JudgedContent, manifestInput: ManifestInput): JudgedContent {
-  if (result.verdict !== "verified") return { ...result, isGenuine: false };
   const folder = compareManifest({ ...manifestInput, statement: result.report?.statement });
+  if (result.verdict !== "verified")
+    return { ...result, isGenuine: result.isGenuine && manifestVerdict(folder) === "verified" };
+
   const limited = decide({ claims: [{ kind: "named", result }], limits: limitsOf(folder) });
   return { ...result, ...limited, ...(limited.verdict !== "verified" && unproven), folder: folder ?? null };
 }

@@ -3,6 +3,8 @@
  * statements, the trust. An unreachable notary never weakens a given proof; it only leaves checks open.
  */
 
+import { equalBytes } from "../../bytes.ts";
+import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
 import { ifValid } from "../../fallback.ts";
 import { isWhole } from "../../recording/recording.ts";
@@ -330,6 +332,7 @@ async function findOwnEntry(
 ): Promise<number | undefined> {
   if (verdict !== "altered" || digest === undefined || !isTrusted || connection === undefined || "error" in connection)
     return undefined;
+  if (isHashOfEmpty(digest)) return undefined;
   try {
     const { entries } = await connection.notary.find({ digest, limit: 1 });
     // A mirror that an earlier version wrote also lists files that were only stored.
@@ -338,4 +341,9 @@ async function findOwnEntry(
     if (isAttestryError(error)) return undefined; // optional: the verdict does not depend on it
     throw error;
   }
+}
+
+/** All empty files have one hash, and so has the start of every recording. A search would find a stranger's entry. */
+export function isHashOfEmpty(digest: Uint8Array): boolean {
+  return equalBytes(digest, sha256(new Uint8Array()));
 }
