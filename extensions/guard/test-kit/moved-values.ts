@@ -42,7 +42,6 @@ export function moveToMemoryVault({ state, notary: { objects } }: SampleGuard): 
   }
 }
 
-/** The objects' subjects contain the guard's name. */
 export async function moveToServerVault(
   name: string,
   { home, data, url }: { readonly home: string; readonly data: string; readonly url: string },
@@ -52,9 +51,10 @@ export async function moveToServerVault(
   state.close();
 
   for (const { hash, content } of objects) {
-    const file = `${name}-${hash.slice(0, 16)}.json`;
+    const file = `${hash}.json`;
     writeFileSync(join(home, file), content);
-    const { code, stderr } = await runJson(["notarize", file, "--store", "--server", url, "--data", data], { home });
+    const args = ["notarize", file, "--store", "--subject", `guard:${name}/${hash.slice(0, 16)}`];
+    const { code, stderr } = await runJson([...args, "--server", url, "--data", data], { home });
     if (code !== 0) throw new Error(stderr);
   }
 }
