@@ -24,7 +24,7 @@ import { backUp } from "../backup.ts";
 import { listPendingIds } from "../pending-objects.ts";
 import { readLastIncrement } from "../repository/increment.ts";
 import { openRepository } from "../repository/repository.ts";
-import { listSnapshotNumbers } from "../repository/snapshot.ts";
+import { listSnapshotNumbers, readSnapshot } from "../repository/snapshot.ts";
 import { type RestoreOptions, restore } from "../restore.ts";
 import { openIncrementWriter } from "./increment-writer.ts";
 import { chooseSnapshot } from "./read-backup.ts";
@@ -76,9 +76,14 @@ test("a running notary's changes reach the backup without a new snapshot", async
     assert.deepEqual(await (await startCopy(t, { data: copy.data })).read(stored.id), stored.content);
   });
 
-  await t.test("a version that knows no increments finds a warning among the snapshot's problems", async () => {
-    const { problems } = JSON.parse(new TextDecoder().decode(await repository.read("snapshots/00000001")));
-    assert.match(String(problems), /only Attestry 0\.5\.0 or later can restore/);
+  await t.test("a snapshot gets no warning about increments, and a stored one is read as no problem", async () => {
+    const stored = JSON.parse(new TextDecoder().decode(await repository.read("snapshots/00000001")));
+    assert.deepEqual([stored.isFollowed, stored.problems], [true, []]);
+
+    const warning =
+      "The backup may have changes after this snapshot, which only Attestry 0.5.0 or later can restore. Use that version.";
+    const read = async () => Buffer.from(JSON.stringify({ ...stored, problems: ["a file was lost", warning] }));
+    assert.deepEqual((await readSnapshot({ ...repository, read }, 1))?.problems, ["a file was lost"]);
   });
 
   await t.test("an erasure removes the content, and holds for the snapshot alone too", async () => {

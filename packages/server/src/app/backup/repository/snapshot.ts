@@ -107,10 +107,7 @@ const snapshotSchema: Schema<Snapshot> = v.object({
   problems: v.array(textSchema),
 });
 
-/**
- * Versions before 0.5.0 do not know increments, and would take the snapshot for the newest state. They show a snapshot's
- * problems, so this sentence is stored among them.
- */
+/** A stored snapshot may have this sentence among its problems, although it is none. */
 const incrementsWarning =
   "The backup may have changes after this snapshot, which only Attestry 0.5.0 or later can restore. Use that version.";
 
@@ -128,8 +125,7 @@ export async function listSnapshotNumbers(repository: Pick<BackupRepository, "li
 }
 
 export function writeSnapshot(repository: BackupRepository, snapshot: Snapshot): Promise<void> {
-  const problems = snapshot.isFollowed ? [...snapshot.problems, incrementsWarning] : snapshot.problems;
-  return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify({ ...snapshot, problems })));
+  return repository.write(snapshotName(snapshot.number), encodeUtf8(JSON.stringify(snapshot)));
 }
 
 /** Undefined if the snapshot is missing or damaged. @throws FATAL_VERSION */
