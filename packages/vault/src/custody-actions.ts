@@ -86,7 +86,7 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
   async function findUpgradeError(objects: readonly ObjectFacts[]): Promise<AttestryError | undefined> {
     const keptError = (advice: string) =>
       new AttestryError("POLICY_RETAINED", `This record is kept until it is upgraded. ${advice}`);
-    // Only versions up to 0.5.0 made a photo the part of a recording.
+    // A photo is the part of a recording only until the upgrade separates them.
     const isJoinedPhoto = async (object: ObjectFacts): Promise<boolean> =>
       isPhoto(object) && (await binding.recordingsOf(object)).length > 0;
     for (const object of objects.filter(isUnerased)) {

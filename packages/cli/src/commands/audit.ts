@@ -27,7 +27,7 @@ const notes: readonly string[] = [
   'A line that begins with "!" names an entry that its signer was not allowed to make. That needs no repair, but ' +
     "consider revoking the signer's key.",
   "You can audit a folder on a full disk, or a read-only snapshot that includes the -wal files. Do not start the " +
-    "server during such an audit: that can cause false findings. If an earlier version wrote the files, the " +
+    "server during such an audit: that can cause false findings. If the files are not upgraded yet, the " +
     "temporary folder needs room for a copy.",
   "A removed checkpoint is noticed only once a later anchor, cosignature, administrative action or shutdown has " +
     "recorded it.",

@@ -57,8 +57,8 @@ const importNotes: readonly string[] = [
     "repeated on each holder's row counts once.",
   'A header of several rows is joined, as in "Child Surname". A column without a header is called "(column D)". If ' +
     '--parcels repeats a column NAME, that one is called "parcels: NAME".',
-  "A record's page draws up to 200 nearby parcels, from an index that the audit does not check. If a parcel from an " +
-    "earlier version is not drawn, set its outline again.",
+  "A record's page draws up to 200 nearby parcels, from an index that the audit does not check. If a parcel is " +
+    "not drawn, set its outline again.",
 ];
 
 const answerDescription = "as an official: your answer to a question about the dates";

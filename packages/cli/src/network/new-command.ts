@@ -35,7 +35,7 @@ const notes: readonly string[] = [
     "Lodestar has known vulnerabilities, and its validators' keys are public. Such a network cannot change its " +
     'members, and needs over two thirds of its nodes. After "network down" it begins a new beacon chain, and all ' +
     "earlier blocks count as final.",
-  "A Corda network from an earlier version keeps R3's public test keys and a non-validating notary. Its members " +
+  "A Corda network without members' cards keeps R3's public test keys and a non-validating notary. Its members " +
     "cannot change, and it cannot move to real machines.",
 ];
 

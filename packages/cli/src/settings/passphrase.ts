@@ -1,7 +1,6 @@
 /**
  * Passphrases from files that users saved. What editors add (a byte order mark, blank lines, UTF-16) is ignored, so
- * that the same passphrase can be typed. Earlier versions used the whole file as the passphrase, and their keys still
- * open.
+ * that the same passphrase can be typed. A key may be encrypted with the whole file as its passphrase, and opens too.
  */
 import { AttestryError, decodeSavedText, isAttestryError, isInCodePage } from "@attestry/core";
 import { sanitize } from "../terminal/output.ts";
@@ -22,7 +21,7 @@ export function readNewPassphrase(file: string | undefined): string | undefined 
 
 /**
  * Calls `unlock` with the passphrase from a file or $ATTESTRY_PASSPHRASE. If `unlock` throws USAGE_PASSPHRASE, calls it
- * again with the file's whole content, which earlier versions used as the passphrase.
+ * again with the file's whole content, with which a key may be encrypted.
  * @throws USAGE_PASSPHRASE, USAGE_FILE, and the errors of `unlock`
  */
 export async function unlockWithPassphrase<T>(
@@ -31,7 +30,7 @@ export async function unlockWithPassphrase<T>(
 ): Promise<T> {
   if (file === undefined) return unlock(readNewPassphrase(file));
   const bytes = readBytes(file);
-  const rawContent = bytes.toString("utf8").replace(/\r?\n$/, ""); // earlier versions used the whole file
+  const rawContent = bytes.toString("utf8").replace(/\r?\n$/, ""); // a key may be encrypted with the whole file
   let passphrase: string | undefined;
   try {
     passphrase = readPassphrase(file, bytes);

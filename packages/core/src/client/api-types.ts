@@ -23,7 +23,7 @@ export interface AccessToken {
   readonly madeBy?: string;
   /** Whose rights limit it: its maker, or whoever took it over */
   readonly owner?: string;
-  /** True for an earlier version's token that nobody's rights limit yet */
+  /** True for a token without an owner, which nobody's rights limit yet */
   readonly needsOwner?: boolean;
   /** Those of `roles` that do not count now, since its owner has lost the right */
   readonly lostRoles?: readonly ("reader" | "creator" | "custodian" | "administrator" | "auditor" | "registrar" | "device" | "issuer")[];
@@ -321,7 +321,7 @@ export interface AuditDifference {
 
 /** One inconsistency */
 export interface AuditFinding {
-  /** What was found; absent in reports of earlier versions */
+  /** What was found; a stored report may lack it */
   readonly code?: string;
   /** The values that the code's words name */
   readonly params?: Readonly<Record<string, unknown>>;

@@ -131,7 +131,7 @@ export interface VaultClient {
   storeUpload(id: string, file: { readonly sha256: string; readonly recording?: string }): Promise<VaultObject>;
   find(query: ObjectQuery): Promise<{ readonly objects: readonly VaultObject[]; readonly next?: string }>;
   /**
-   * @param options `withCopies`: adds `remaining`, the copies that its erasure leaves (from 0.7.0)
+   * @param options `withCopies`: adds `remaining`, the copies that its erasure leaves
    * @throws VERIFY_DIGEST if the notary describes another object
    */
   object(ref: string, options?: { readonly withCopies?: boolean }): Promise<VaultObject>;

@@ -1,6 +1,7 @@
 /**
  * In which capacity the notary signed a register's PDF, which sealed documents a copy was made from, and whether its
- * instrument is void (docs/format/authority.md). All are subjects in the claim `also`, which earlier verifiers pass over.
+ * instrument is void (docs/format/authority.md). All are subjects in the claim `also`, where a verifier passes over
+ * those that it does not know.
  */
 import { decodeHex, encodeHex } from "../bytes.ts";
 import type { StatementClaims } from "./statement-claims.ts";
@@ -16,10 +17,7 @@ interface LoggedSource {
   readonly sealedDigest: Uint8Array;
 }
 
-/**
- * `unknown` means that the statement names no capacity. Up to version 0.3.0, the statements of copies and of
- * certificates' pages named none.
- */
+/** `unknown` means that the statement names no capacity. It may then be a copy or a certificate's page. */
 export type Capacity = "author" | "copy" | "unknown";
 
 /** The subject of the PDF in which the notary reports on its own audit. */

@@ -1,6 +1,8 @@
 /**
  * The header labels and claim keys of statements, receipts and proof files. "Beside" a statement or receipt means in
- * its unprotected header, which is not signed.
+ * its unprotected header, which is not signed. There a reader ignores an unknown integer label, and refuses an unknown
+ * name, so an addition that is safe to ignore has an integer. In the signed header, it ignores an unknown label unless
+ * `crit` lists it (docs/format/versions.md).
  */
 
 /** COSE header labels (IANA "COSE Header Parameters"). */
@@ -36,7 +38,7 @@ export const headerLabels = {
    * request. Attestry's own; see docs/format/README.md.
    */
   request: "attestry/request",
-  /** For a PDF that got a signature or a printed URL: the SHA-256 of the PDF before that. Older versions ignore it. */
+  /** For a PDF that got a signature or a printed URL: the SHA-256 of the PDF before that. */
   original: "attestry/original",
   /** Says that a folder's manifest lists the file: in the statement, or beside one that is older than the manifest. */
   listed: -65_680,
@@ -49,26 +51,17 @@ export const headerLabels = {
   mapRoot: "attestry/map-root",
   /** For the statement of a map's root: the hash of the list of revoked issuers. */
   revokedIssuers: "attestry/revoked-issuers",
-  /**
-   * Beside the statement: a status proof. The label is an integer, which older versions ignore; that is safe, since
-   * they then make no claim about the status.
-   */
+  /** Beside the statement: a status proof. A reader that ignores it makes no claim about the status. */
   status: -65_630,
   /** Beside the statement, in a notary's answer: why the notary may not know all later statements. */
   laterUnknown: -65_631,
-  /**
-   * Beside a statement by the notary itself: the operator statement (`operator-statement.ts`). The label is an integer,
-   * which older versions ignore.
-   */
+  /** Beside a statement by the notary itself: the operator statement (`operator-statement.ts`). */
   operator: -65_640,
-  /**
-   * Beside an extract's statement: the record's history, which proves that every step obeyed the rules. The label is a
-   * private-use integer, since older versions ignore unknown integers, and refuse unknown names.
-   */
+  /** Beside an extract's statement: the record's history, which proves that every step obeyed the rules. */
   history: -70_001,
   /** An extract in which a step sets parcels may have its history here, in place of `history`. */
   newerHistory: -70_006,
-  /** Beside a history, on a Clique chain: the blocks after that of its ledger's proof. Older versions ignore them. */
+  /** Beside a history, on a Clique chain: the blocks after that of its ledger's proof. */
   ledgerHeaders: -70_004,
   /** The tree of a recording's segments: [size, root hash]. Attestry's own; see docs/format/recording.md. */
   recording: "attestry/recording",
@@ -88,32 +81,25 @@ export const headerLabels = {
   framesPart: "attestry/frames-part",
   /** For a redacted file: [leaf hash of the recording's statement, its subject, reason or null]. */
   redaction: "attestry/redaction",
-  /** For a redacted file: its boxes and ranges. Older versions ignore it. */
+  /** For a redacted file: its boxes and ranges. */
   recipe: "attestry/recipe",
-  /** Beside a recipe: what was encoded anew as a whole. Older versions ignore it. */
+  /** Beside a recipe: what was encoded anew as a whole. */
   encoding: "attestry/encoding",
-  /** Beside a recipe: what was hidden in pages, or by another program. Older versions ignore it. */
+  /** Beside a recipe: what was hidden in pages, or by another program. */
   edits: "attestry/edits",
-  /**
-   * Beside the statement of a recording: the hardware evidence that its start mark names. The label is an integer,
-   * which older versions ignore.
-   */
+  /** Beside the statement of a recording: the hardware evidence that its start mark names. */
   hardware: -65_602,
   /** Beside the statement: collateral for the hardware evidence, obtained when the recording was registered. */
   collateral: -65_609,
   /**
-   * Beside the statement of a redacted file: the proof file of the source recording. The label is an integer,
-   * which older versions ignore; they correctly verify the whole content as its signer's.
+   * Beside the statement of a redacted file: the proof file of the source recording. A reader that ignores it correctly
+   * verifies the whole content as its signer's.
    */
   source: -65_603,
-  /**
-   * Beside a receipt: the log's key changes. The label is an integer, which older versions ignore; they verify
-   * correctly given the new keys.
-   */
+  /** Beside a receipt: the log's key changes. A reader that ignores them verifies correctly given the new keys. */
   keyChanges: -65_620,
   /**
-   * Beside the statement: renewals of its evidence. The label is an integer, which older versions ignore; the
-   * proof is valid without renewals while its algorithms are sound.
+   * Beside the statement: renewals of its evidence. The proof is valid without renewals while its algorithms are sound.
    */
   renewals: -65_621,
   /** Beside the statement: the signed note of the checkpoint that it quotes. */
@@ -125,7 +111,7 @@ export const headerLabels = {
   /** Beside a receipt: anchor proofs and RFC 3161 tokens of its checkpoint. */
   anchors: "attestry/anchors",
   timeStamps: "attestry/time-stamps",
-  /** Beside a receipt: evidence of the same tree under the log's earlier names. Older versions ignore it. */
+  /** Beside a receipt: evidence of the same tree under the log's earlier names. */
   inherited: -65_670,
   /** Beside the statement: proof files of later statements about its entry. */
   later: "attestry/later",

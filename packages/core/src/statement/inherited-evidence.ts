@@ -1,7 +1,7 @@
 /**
  * What witnesses, ledgers and authorities said of a tree before its log was restored under a new name
  * (docs/format/README.md#inherited-evidence). It travels inside the successor's receipt of the same tree. A receipt of
- * its own would need keys that may be gone, and released mirrors take another log's receipt for a forgery.
+ * its own would need keys that may be gone, and a mirror takes another log's receipt for a forgery.
  */
 import { asArray, asBytes, type CborValue } from "../cose/cbor.ts";
 import { AttestryError } from "../errors.ts";

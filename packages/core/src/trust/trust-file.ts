@@ -151,7 +151,9 @@ const thumbprintSchema = withParser(text, (uri) => {
 /** Entries that the module of their kind reads. */
 const rawEntriesSchema = v.exactOptional(v.array(v.unknown()));
 
-/** A file without `version` is of version 1. Writers leave it out, since the first verifiers refuse the member. */
+/**
+ * A file without `version` is of version 1. Writers leave it out, as they do any addition that a file does not need.
+ */
 const trustFileVersion = 1;
 const laterVersionSchema = looseObject({ version: wholeNumber(trustFileVersion + 1) });
 

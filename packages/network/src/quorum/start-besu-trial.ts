@@ -42,7 +42,7 @@ interface TrialBesu {
 
 /**
  * The distribution that $ATTESTRY_BESU_HOME names, or else the one in the cache, with its own Java.
- * @param hasRun Such a trial goes on with an earlier Attestry's Besu until the pinned one is installed.
+ * @param hasRun Such a trial goes on with the Besu that it has run on, until the pinned one is installed.
  * @throws UNAVAILABLE_LEDGER if the trial has run, and its Besu is gone
  */
 function findBesu(hasRun: boolean): TrialBesu | undefined {

@@ -90,7 +90,7 @@ export function isSameRecord(imported: OldRecord, stored: OldRecord, timeZone = 
     haveSameItems(imported.holders.map(formatHolder), stored.holders.map(formatHolder)) &&
     (imported.refers === undefined || haveSameItems(imported.refers, stored.refers ?? [])) &&
     haveSameItems(parcelNumbersOf(imported), parcelNumbersOf(stored)) &&
-    // Versions up to 0.5.0 read an entry's day in UTC, as a notary without a time zone does.
+    // A stored entry's day may have been read in UTC, as a notary without a time zone does.
     (imported.entries === undefined ||
       [timeZone, "UTC"].some((zone) => haveSameItems(entriesOf(imported, zone), entriesOf(stored, zone)))) &&
     Object.entries(imported.fields ?? {}).every(

@@ -36,7 +36,7 @@ export interface Features
   readonly registersProblem: string | undefined;
   readonly signInMethods: CheckedSignInMethods;
   readonly ownersUpgrade: Pick<OwnersUpgrade, "isFinished"> | undefined;
-  /** Completes the upgrade of an earlier version's data; undefined if there is none. */
+  /** Completes the upgrade of the stored data; undefined if it needs none. */
   readonly upgrade: (() => Promise<void>) | undefined;
 }
 

@@ -29,7 +29,7 @@ import type { SampleFile, SampleNight } from "./sample-night.ts";
 export interface FeedDraft extends Omit<FeedMapping, "scope" | "tables"> {
   /** The scope is never guessed, since a single night's export cannot show it. */
   readonly scope?: FeedMapping["scope"] | undefined;
-  /** Neither is this. It is no part of the mapping, which a sender of version 0.6.0 must be able to read. */
+  /** Neither is this. It is a setting of the feed, and no part of the mapping. */
   readonly repeatsFiles?: boolean | undefined;
   readonly tables: readonly TableDraft[];
 }

@@ -335,7 +335,7 @@ async function findOwnEntry(
   if (isHashOfEmpty(digest)) return undefined;
   try {
     const { entries } = await connection.notary.find({ digest, limit: 1 });
-    // A mirror that an earlier version wrote also lists files that were only stored.
+    // A mirror may also list files that were only stored.
     return entries.find(({ issuer }) => issuer !== storedFileIssuer)?.index;
   } catch (error) {
     if (isAttestryError(error)) return undefined; // optional: the verdict does not depend on it

@@ -42,7 +42,7 @@ const tokenProperties = {
   madeBy: Type.Optional(Type.String({ description: "The name of the person or token that made it" })),
   owner: Type.Optional(Type.String({ description: "Whose rights limit it: its maker, or whoever took it over" })),
   needsOwner: Type.Optional(
-    Type.Boolean({ description: "True for an earlier version's token that nobody's rights limit yet" }),
+    Type.Boolean({ description: "True for a token without an owner, which nobody's rights limit yet" }),
   ),
   lostRoles: Type.Optional(
     Type.Array(role, { description: "Those of `roles` that do not count now, since its owner has lost the right" }),

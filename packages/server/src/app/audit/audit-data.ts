@@ -81,7 +81,7 @@ export interface AuditDataOptions {
 export interface DataAuditSummary extends AuditSummary {
   /** Stored data that nothing can be checked against, as sentences; also in `limits`. */
   readonly unknown: readonly string[];
-  /** Entries that their signers were not entitled to, as sentences. Earlier versions admitted them. */
+  /** Entries that their signers were not entitled to, but that the log has admitted, as sentences. */
   readonly unentitled: readonly string[];
   /** `unentitled`, then `limits`, with their codes. Empty for a witness's folder. */
   readonly notChecked: readonly AuditLimit[];

@@ -88,7 +88,7 @@ export const auditReportSchema = defineResource(
     findings: Type.Integer({ minimum: 0, description: "Number of inconsistencies" }),
     named: Type.Array(
       defineResource("AuditFinding", "One inconsistency", {
-        code: Type.Optional(Type.String({ description: "What was found; absent in reports of earlier versions" })),
+        code: Type.Optional(Type.String({ description: "What was found; a stored report may lack it" })),
         params: Type.Optional(params),
         record: text,
         problem: text,

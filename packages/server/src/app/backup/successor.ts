@@ -141,8 +141,8 @@ export async function announceSuccessor(
   await resetHighWaterMark(data, database);
 
   await using resources = new AsyncDisposableStack();
-  // Use a temporary folder for anchors. Opening the copy's own would migrate them, and then an earlier version could no
-  // longer run the restored copy.
+  // Use a temporary folder for anchors. Opening the copy's own would migrate them, and then the restored copy could no
+  // longer serve for a rollback.
   const anchorsFolder = join(data, "succession.tmp");
   makeFolder(anchorsFolder, 0o700);
   resources.defer(() => rmSync(anchorsFolder, { recursive: true, force: true }));
