@@ -143,6 +143,8 @@ function formatTableLines({
 }: PlannedTable): string[] {
   if (fault !== undefined) return [`! ${fault}`];
   const denied = withheld.filter((column) => !unsupported.includes(column));
+  const isUpdateAnAlarm = key.length === 0 && rules.some(({ rule }) => rule === "no-delete");
+  const keylessRemedy = `repeat this command with --replace, and --row-key ${name}:COLUMN or --allow ${name}:delete`;
   const keyText =
     key.length > 0
       ? `with the key ${key.join(", ")}`
@@ -150,6 +152,7 @@ function formatTableLines({
   return [
     `${name}${path === name || path === `public.${name}` ? "" : ` (${path})`}: ${formatCount(columns.length, "column")}, ${keyText}`,
     ...rules.map(({ rule, rows }) => `  ${rows === 0 ? "! " : ""}${rule} covers ${formatCount(rows, "row")} now`),
+    ...(isUpdateAnAlarm ? [`  ! every update raises an alarm too. If rows are updated, ${keylessRemedy}`] : []),
     ...(ignored.length > 0 ? [`  ignored: ${ignored.join(", ")}`] : []),
     ...(denied.length > 0 ? [`  ! not guarded, since the login may not read them: ${denied.join(", ")}`] : []),
     ...(unsupported.length > 0

@@ -20,11 +20,11 @@ test("a scan reports each change, each rule raises its alarm, and a schema chang
   const { rows, added, changed, removed, said } = await guard.scan();
   assert.deepEqual(
     [rows, added, changed, removed, said],
-    [300, 1, 4, 1, ["append-only deeds 4 removed", "closed deeds 7 owner", "fixed deeds 2 price"]],
+    [300, 1, 4, 1, ["closed deeds 7 owner", "fixed deeds 2 price", "no-delete deeds 4 removed"]],
   );
   assert.deepEqual((await guard.call("changes")).values.map(describeAlarm).sort(), [
-    ...["append-only deeds 4 removed", "closed deeds 7 owner", "deeds 1 owner", "deeds 3 status", "deeds 999 added"],
-    "fixed deeds 2 price",
+    ...["closed deeds 7 owner", "deeds 1 owner", "deeds 3 status", "deeds 999 added"],
+    ...["fixed deeds 2 price", "no-delete deeds 4 removed"],
   ]);
 
   sql(

@@ -353,9 +353,9 @@ test("the stream reports deleted rows and other images under the proposed rules"
   await sql("DELETE FROM deeds WHERE id = 9", "INSERT INTO deeds VALUES (9, 'owner 9', 9, '2020-01-01Z', NULL)");
   writeFileSync(join(home, "images", "2.tif"), "forged");
   assert.deepEqual((await guard.scan()).said, [
-    "append-only deeds 9 removed",
     "fixed deeds 1 scan",
     "fixed deeds 2 scan (content)",
+    "no-delete deeds 9 removed",
   ]);
   await guard.call("release");
 });

@@ -73,9 +73,9 @@ test("a guard that declined the defaults is offered a rule against deletion and 
   writeFileSync(join(home, "scans", "1.PDF"), "forged");
   sql("older.db", "DELETE FROM deeds WHERE id = 2; UPDATE deeds SET owner = 'a thief' WHERE id = 3");
   assert.deepEqual((await guard.scan()).said, [
-    "append-only deeds 2 removed",
     "fixed deeds 1 doc (content)",
     "fixed deeds 3 owner",
+    "no-delete deeds 2 removed",
   ]);
 });
 

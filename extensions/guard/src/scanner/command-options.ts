@@ -1,4 +1,5 @@
 /** A guard's settings as options of `guard add`, with the names that its tables and columns have now. */
+import { mayHaveFiles } from "./catalogue/file-columns.ts";
 import { findColumn, hasNameOrAlias, type KnownColumn, readCatalogue } from "./catalogue/known-catalogue.ts";
 import { currentNameOf } from "./catalogue/table-names.ts";
 import { createDefaultRules, everyTablePrefix, listAllowedChanges, tableSettingsOf } from "./default-rules.ts";
@@ -11,7 +12,7 @@ export type CommandOption = readonly [option: string, value?: string | undefined
 
 /** The rule for each column that has, or had, the name in it. */
 export function withCurrentColumnNames(rule: GuardRule, columns: readonly KnownColumn[]): GuardRule[] {
-  if (rule.kind === "fixed-files" && !columns.some(({ contentOf }) => contentOf)) return [];
+  if (rule.kind === "fixed-files" && !mayHaveFiles(columns)) return [];
   if (!("column" in rule)) return [rule];
   return columns.filter((column) => hasNameOrAlias(column, rule.column)).map(({ name }) => ({ ...rule, column: name }));
 }
@@ -50,7 +51,7 @@ export function toCommandOptions(state: GuardState): { readonly names: string[];
     const rules = tableSettings.rules
       .filter((rule) => !defaultRules.some(({ kind }) => kind === rule.kind))
       .flatMap((rule) => (columns ? withCurrentColumnNames(rule, columns) : rule));
-    const hasFiles = tableSettings.files !== undefined || columns?.some(({ contentOf }) => contentOf);
+    const hasFiles = tableSettings.files !== undefined || mayHaveFiles(columns ?? []);
     const allowed = listAllowedChanges(tableSettings.rules).filter(
       (change) => !allowedEverywhere.includes(change) && (hasFiles || change !== "replace-files"),
     );

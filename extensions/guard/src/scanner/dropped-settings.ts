@@ -1,5 +1,6 @@
 /** What a guard loses by new settings. */
 
+import { mayHaveFiles } from "./catalogue/file-columns.ts";
 import { hasNameOrAlias, type KnownCatalogue } from "./catalogue/known-catalogue.ts";
 import type { TableLayout } from "./catalogue/table-layout.ts";
 import { createNameResolver } from "./catalogue/table-names.ts";
@@ -32,7 +33,7 @@ export function findDroppedSettings(
   }
   const hadFiles = (table: string): boolean =>
     oldGuard.tables.some(({ name, files }) => name === table && files !== undefined) ||
-    oldGuard.catalogue.tables.some(({ name, columns }) => name === table && columns.some(({ contentOf }) => contentOf));
+    oldGuard.catalogue.tables.some(({ name, columns }) => name === table && mayHaveFiles(columns));
   const rules = oldGuard.tables.flatMap(({ name, rules: earlierRules }) => {
     const { settings, layout } = byName.get(name) ?? {};
     function encodeWithCurrentNames(rule: GuardRule): string[] {

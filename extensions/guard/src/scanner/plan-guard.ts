@@ -3,6 +3,7 @@ import { statSync } from "node:fs";
 import { resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { Column } from "@attestry/core/row";
+import { mayHaveFiles } from "./catalogue/file-columns.ts";
 import { inheritKnownTables } from "./catalogue/inherit-known-tables.ts";
 import { findColumn } from "./catalogue/known-catalogue.ts";
 import {
@@ -244,7 +245,7 @@ async function planTable(
     throw usageError(`The table ${name} has no primary key, so a changed row could not be named. ${hint}`);
   const givenRules = tableOptions.rules.map((text) => parseRule(text, name, names));
   const rules = [...givenRules, ...defaults.filter((rule) => !includesDefaultRule(givenRules, rule))];
-  const hasFiles = layout.columns.some(({ contentOf }) => contentOf);
+  const hasFiles = mayHaveFiles(layout.columns);
   const ruleCoverage: PlannedTable["rules"][number][] = [];
   for (const rule of rules) {
     // The default rule for files stays in the settings, for the large objects that a table may get later.
@@ -254,7 +255,7 @@ async function planTable(
     const currentRule = "column" in rule && column ? { ...rule, column: column.name } : rule;
     if ("column" in rule && column === undefined) throw usageError(`--rule ${text}: that column is ignored.`);
     if (rule.kind === "fixed-files" && !hasFiles)
-      throw usageError(`--rule ${text} needs --file ${name}:COLUMN=FOLDER.`);
+      throw usageError(`--rule ${text} needs --file ${name}:COLUMN=FOLDER, or a binary column.`);
     if (rule.kind.startsWith("fixed") && layout.isKeyless) throw usageError(`--rule ${text} needs a key. ${hint}`);
     const rows = await countCoveredRows(snapshot, layout.sourceTable, currentRule).catch((error: unknown) => {
       throw isTableFault(error) ? usageError(`--rule ${text} cannot be applied. ${error.message}`) : error;

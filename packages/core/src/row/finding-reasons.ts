@@ -18,6 +18,9 @@ const gapConsequence = "so a change that was undone may have gone unseen";
 
 const reasonDescriptions: Readonly<Record<string, string>> = {
   "append-only": "the table may only grow",
+  "no-delete": "rows may not be removed",
+  "no-delete-keyless":
+    "rows may not be removed, and without a key an update looks like a removal; if rows are updated, run attestry guard add --replace with --row-key TABLE:COLUMN or --allow TABLE:delete",
   fixed: "the column may never change",
   closed: "the row was closed",
   unvouched: "the application did not vouch for it",
@@ -76,7 +79,16 @@ const reasonDescriptions: Readonly<Record<string, string>> = {
 
 export const reasonCodes: readonly string[] = Object.keys(reasonDescriptions);
 
-const brokenRuleReasons = ["append-only", "fixed", "closed", "unvouched", "unstreamed", "key-repeated"];
+const brokenRuleReasons = [
+  "append-only",
+  "no-delete",
+  "no-delete-keyless",
+  "fixed",
+  "closed",
+  "unvouched",
+  "unstreamed",
+  "key-repeated",
+];
 
 /** Whether the guard's list of changes has the rows of a finding with this reason. */
 export function isRowReason(reason: string): boolean {

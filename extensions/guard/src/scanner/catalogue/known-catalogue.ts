@@ -18,6 +18,8 @@ export interface KnownColumn extends SourceColumn {
   readonly guessedAliases?: readonly string[] | undefined;
   /** The types that it had earlier. The key of a removed row may be written as in one of them. */
   readonly earlierTypes?: readonly string[] | undefined;
+  /** Whether a scan has found a file among its own values, so that `fixed-files` covers it. */
+  readonly holdsFiles?: true | undefined;
 }
 
 /** A member is undefined if it is not known: the table was never read, or only by a version that did not record it. */

@@ -169,6 +169,7 @@ function matchStoredColumns(
       aliases: aliases.length > 0 ? aliases : undefined,
       ...(guessedAliases.length > 0 && { guessedAliases }),
       ...(earlierTypes.length > 0 && { earlierTypes }),
+      ...(storedColumns[storedIndex]?.holdsFiles && { holdsFiles: true as const }),
     };
   });
 }

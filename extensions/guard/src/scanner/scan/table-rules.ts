@@ -1,5 +1,6 @@
 /** A table's rules. They follow a column through its renamings, and their values mean what they mean in SQL. */
 import { fallbackIf } from "@attestry/core/internal/fallback";
+import { emptyBinaryTexts } from "../catalogue/file-columns.ts";
 import { hasNameOrAlias, type KnownColumn, type KnownTable } from "../catalogue/known-catalogue.ts";
 import type { TableLayout } from "../catalogue/table-layout.ts";
 import type { GuardRule } from "../guard-settings.ts";
@@ -43,11 +44,12 @@ export function rulesOf(
   });
   const has = (kind: GuardRule["kind"]): boolean => rules.some((rule) => rule.kind === kind);
   const fixedFiles = columns.filter(
-    ({ contentOf, storedIndex }) => has("fixed-files") && contentOf !== undefined && storedIndex >= 0,
+    ({ contentOf, holdsFiles, storedIndex }) =>
+      has("fixed-files") && (contentOf !== undefined || holdsFiles) && storedIndex >= 0,
   );
   const hasFile = (cells: Buffer, index: number): boolean =>
     isCellKnown(cells, index) &&
-    ![null, contentPlaceholders.missing].some((text) => matchesCellHash(cells, index, text));
+    ![null, contentPlaceholders.missing, ...emptyBinaryTexts].some((text) => matchesCellHash(cells, index, text));
 
   return {
     has,

@@ -2,6 +2,7 @@
 import type { TableDescription } from "@attestry/core/row";
 import { createFinding } from "../catalogue/catalogue-differences.ts";
 import type { ComparedTable, TableReadPlan } from "../catalogue/compare-catalogue.ts";
+import { isFile } from "../catalogue/file-columns.ts";
 import { hasNameOrAlias, type KnownTable } from "../catalogue/known-catalogue.ts";
 import { type GuardedColumn, successorIndexesOf } from "../catalogue/table-layout.ts";
 import { contentPlaceholders, type Row, type Snapshot, type ValueLabeler } from "../sources/snapshot.ts";
@@ -148,12 +149,22 @@ export function createTableRun(
 
       const target = createSpill(keying);
       spilled = target;
+      const fileIndexes = new Set<number>();
       const addRow = (row: Row): void => {
         target.add(row);
         fileColumnFinder.add(row);
+        row.forEach((value, index) => {
+          if (value && isFile(columns[index] as GuardedColumn, value)) fileIndexes.add(index);
+        });
       };
       await readTable(snapshot, layout, addRow, { rate, signal });
       target.sorter.finishWriting();
+      knownTable = {
+        ...knownTable,
+        columns: knownTable.columns.map((column, index) =>
+          fileIndexes.has(index) ? { ...column, holdsFiles: true } : column,
+        ),
+      };
     },
     toFollowedTable: () =>
       previousKeying && !previousKeying.isKeyless

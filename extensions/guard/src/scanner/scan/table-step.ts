@@ -171,8 +171,11 @@ export function createTableStep(
     const { text, storedRow, newValues, foundBy } = rowChange;
     const columns = newValues === undefined ? storedNames : [...newValues.keys()];
     const reinsertion = kind === "added" && newValues ? reinsertions.check(text, newValues) : undefined;
+    const isDeleted = kind === "removed" && rules.has("no-delete") && !rules.has("append-only");
     const isBrokenByReason: Record<string, boolean> = {
-      "append-only": (rules.has("append-only") && kind !== "added") || (rules.has("no-delete") && kind === "removed"),
+      "append-only": rules.has("append-only") && kind !== "added",
+      "no-delete": isDeleted && !layout.isKeyless,
+      "no-delete-keyless": isDeleted && layout.isKeyless,
       fixed:
         storedRow && newValues
           ? columns.some((column) => rules.isFixed(column, storedRow.cells))

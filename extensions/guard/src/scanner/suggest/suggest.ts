@@ -78,8 +78,10 @@ export function suggest(state: GuardState, firstScan = 2): Suggestions {
     const hasRule = (column: KnownColumn): boolean =>
       rules.some((rule) => "column" in rule && hasNameOrAlias(column, rule.column));
     const columns = knownTables.get(table.name)?.columns ?? [];
-    // A column that names files gets `fixed-files`, since `fixed` would forbid a file that arrives after its row.
-    const fileColumns = columns.flatMap(({ name, contentOf }) => (contentOf ? [name, contentOf] : []));
+    // A column that names or holds files gets `fixed-files`, since `fixed` would forbid a file that arrives after its row.
+    const fileColumns = columns.flatMap(({ name, contentOf, holdsFiles }) =>
+      contentOf || holdsFiles ? [name, contentOf ?? name] : [],
+    );
     const otherColumns = columns.filter((column) => !fileColumns.includes(column.name) && !hasRule(column));
     return proposeRules(
       { ...table, name: nameOf(table.name), columns: otherColumns },

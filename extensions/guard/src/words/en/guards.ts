@@ -97,6 +97,9 @@ export const words = {
   },
   reasons: {
     "append-only": "A row was changed or removed, but this table may only grow.",
+    "no-delete": "A row was removed, but the rows of this table may not be removed.",
+    "no-delete-keyless":
+      "A row was removed or changed. The table has no key, so the guard cannot tell which. If its rows are updated, ask IT to add --row-key TABLE:COLUMN or --allow TABLE:delete to the guard.",
     fixed: "A column changed that may never change.",
     closed: "A closed row was changed or removed.",
     unvouched: "The application did not vouch for this change.",
