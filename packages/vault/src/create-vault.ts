@@ -1,5 +1,6 @@
 /** Builds the vault from its components. */
 import { AttestryError } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import { pino } from "pino";
 import { type CaseDeps, createCases } from "./case-actions.ts";
@@ -37,7 +38,7 @@ import { createUploads } from "./vault-uploads.ts";
 
 export type VaultComponents = CaseDeps & Pick<CustodyActionDeps, "binding">;
 
-const defaultUploadTtlMs = 7 * 24 * 3_600_000;
+const defaultUploadTtlMs = 7 * msPerDay;
 
 /**
  * Builds the vault from its components and completes what a crash interrupted. The caller opens the components; the

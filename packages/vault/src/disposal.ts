@@ -5,6 +5,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { disposalApprovalOf, disposalApprovalOrder, disposalApprovalPrefix } from "@attestry/core/internal/orders";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { type CustodyOperations, unerasedObjectsOf } from "./custody-actions.ts";
 import { checkNotPaper, isUnerased } from "./exhibits.ts";
 import { checkNotErased } from "./object-lookup.ts";
@@ -19,7 +20,7 @@ export interface DisposalDeps extends VaultDeps {
 export const disposalOrder = "approved disposal";
 
 /** Seconds in which an approval can be taken back. */
-const gracePeriodSeconds = 7 * 86_400;
+const gracePeriodSeconds = 7 * secondsPerDay;
 const notaryActor: Actor = { who: "notary (disposal)", purpose: "the record is kept, so its disposal is stopped" };
 const restoreActor: Actor = {
   ...notaryActor,

@@ -1,6 +1,7 @@
 /** Opens a notary's vault over its data folder or its database. */
 
 import { runEvery, type Schedule } from "@attestry/core/internal/every";
+import { msPerDay } from "@attestry/core/internal/units";
 import { type NotaryIssuer, registerKeyReplacements } from "@attestry/notary/internal/access";
 import type { Notary, TaskNeeds } from "@attestry/notary/internal/notary";
 import { leaderDuty } from "@attestry/notary/internal/peers";
@@ -120,7 +121,7 @@ export async function openVault({
   // What this copy's catalog lacks may be the newest files of another copy that uses the same store.
   const sweepNeeds = storeConfig && { completeLog: true, notReplaced: true };
   const sweep = async (): Promise<void> => logger.debug(await vault.sweep(), "vault swept");
-  const sweepJob = scheduleOnLeader("cleaning up the vault", 24 * 3_600_000, sweep, sweepNeeds);
+  const sweepJob = scheduleOnLeader("cleaning up the vault", msPerDay, sweep, sweepNeeds);
   sweepJob.wake(60_000);
   const disposalJob = scheduleOnLeader("erasing what was approved for disposal", 3_600_000, vault.disposeApproved);
   const finishJob = scheduleOnLeader("completing interrupted custody events", 2000, vault.finishLoggedEvents);

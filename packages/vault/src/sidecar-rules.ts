@@ -2,6 +2,7 @@
 import { equalBytes } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import { hasPhotoExtension } from "@attestry/core/internal/sidecars";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 
 /** What is known of a file before its first event. */
@@ -19,13 +20,13 @@ export interface TimedFile extends NewFile {
 }
 
 /** A card's dates have no time zone, and a recording may last for hours. */
-const maxDateGapSeconds = 86_400;
+const maxDateGapSeconds = secondsPerDay;
 /** A sidecar is small, so it is signed soon after the recording that it came with. */
 const maxLagSeconds = 300;
 /** A recording may take this long to follow its sidecar. */
 const maxLeadSeconds = 3600;
 /** A flight log is dated when it is exported, which may be days after the flight, but never before it. */
-const maxExportDelaySeconds = 7 * 86_400;
+const maxExportDelaySeconds = 7 * secondsPerDay;
 /** A camera closes the files of one take, such as its picture and its sound, at about the same time. */
 const maxTakeGapSeconds = 60;
 

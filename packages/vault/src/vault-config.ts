@@ -16,6 +16,7 @@ import {
   v,
   variant,
 } from "@attestry/core/internal/schema";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { loadSettings, readJsonText, readSettingsSection } from "@attestry/platform/internal/settings-file";
 import { replacePrivateFile } from "@attestry/platform/internal/system";
 import type { KeyVaultConfig } from "./azure-drivers.ts";
@@ -108,7 +109,6 @@ const fileSchema = exactObject({
   objects: v.optional(objectsSchema),
 });
 
-const secondsPerDay = 86_400;
 const docsHint = "See docs/set-up/storage.md#vaultjson.";
 
 /** @throws USAGE_FILE when it cannot be read, USAGE when it is not valid */

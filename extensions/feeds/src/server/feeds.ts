@@ -12,6 +12,7 @@ import type {
 } from "@attestry/core/client";
 import { runEvery, type Schedule } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createKeyedLock } from "@attestry/core/lock";
 import { retry } from "@attestry/core/retry";
 import type { Principal } from "@attestry/notary/internal/access";
@@ -105,7 +106,7 @@ const lookIntervalMs = 60_000;
 const reviewIntervalMs = 3_600_000;
 /** Less than a client's time limit. */
 const answerTimeoutMs = 20_000;
-const waitingTtlSeconds = 86_400;
+const waitingTtlSeconds = secondsPerDay;
 const listLength = definePageSize(100);
 
 const alarmWords = { changed: "changed", file: "with another file, or none", vanished: "vanished" } as const;

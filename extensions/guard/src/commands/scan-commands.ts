@@ -13,6 +13,7 @@ import {
   readPem,
 } from "@attestry/cli/internal/commands";
 import { AttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import {
   type Acceptance,
@@ -74,7 +75,7 @@ export function configureScan(parent: Command): void {
 
   setGuardAction<OptionsOf<typeof scanFlags>>(scanCommand, async ({ guard, options, output }) => {
     const intervalSeconds =
-      options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 400 * 86_400);
+      options.every === undefined ? undefined : parseWholeNumber(options.every, "--every", 1, 400 * secondsPerDay);
     return scanOnce(guard, await loadIssuer(options, output), output, { intervalSeconds });
   });
 
@@ -126,7 +127,7 @@ async function runGuardService({
   output,
   untilInterrupted,
 }: GuardAction<RunOptions>): Promise<ExitCode> {
-  const intervalSeconds = parseWholeNumber(options.every, "--every", 1, 14 * 86_400);
+  const intervalSeconds = parseWholeNumber(options.every, "--every", 1, 14 * secondsPerDay);
   const pollSeconds = parseWholeNumber(options.poll, "--poll", 1, 3600);
   const { name, vouchToken } = guard.state.settings();
   const listenSettings = vouchToken === undefined ? undefined : parseListenOptions(options);

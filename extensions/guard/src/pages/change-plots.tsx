@@ -1,6 +1,7 @@
 /** A guard's changes over time: for each of its latest scans, and for each day once there are several. */
 import type { GuardDay } from "@attestry/core/client";
 import { localeOf } from "@attestry/core/internal/format";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { useNumberFormat, useShell } from "@attestry/portal/internal/app";
 import { Plot, type PlotProps } from "@attestry/portal/internal/parts";
 import type { VNode } from "preact";
@@ -9,7 +10,6 @@ import type { GuardProps } from "./guard-words.ts";
 type Counts = Omit<GuardDay, "day">;
 
 const kinds = ["added", "changed", "removed"] as const;
-const secondsPerDay = 86_400;
 const maxDays = 90;
 
 export function ChangePlots({ words, guard: { scans, days } }: GuardProps): VNode {

@@ -20,6 +20,7 @@ import type { GuardProps, GuardWords } from "./guard-words.ts";
 import { GuardProblems, RetireForm } from "./retirement.tsx";
 import "@attestry/portal/internal/marks.scss";
 import "../style/guards.scss";
+import { secondsPerDay } from "@attestry/core/internal/units";
 
 export function Page({ words }: PageProps<GuardWords>): VNode {
   return (
@@ -81,7 +82,7 @@ function GuardStatus({ words: { states }, guard }: GuardProps): VNode {
 }
 
 const units = [
-  ["day", 86_400],
+  ["day", secondsPerDay],
   ["hour", 3600],
   ["minute", 60],
   ["second", 1],

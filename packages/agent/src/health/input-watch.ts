@@ -2,6 +2,8 @@
  * Notes when a live source last delivered new data that was signed. A camera's sound or positions without a picture do
  * not count.
  */
+
+import { msPerDay } from "@attestry/core/internal/units";
 import type { Device } from "../device.ts";
 import type { DeviceStatus } from "../device-stats.ts";
 import type { SourceChunk } from "../segmenter.ts";
@@ -43,7 +45,7 @@ const maxPictureSilenceMs = 30_000;
 /** A mistyped topic never delivers, while a topic that has delivered may just be quiet. */
 const maxFirstWaitMs = 120_000;
 const maxMessageSilenceMs = 3_600_000;
-const maxShiftMs = 86_400_000;
+const maxShiftMs = msPerDay;
 
 /** @param elapsed a monotonic clock, in milliseconds */
 export function createInputWatch(

@@ -2,7 +2,7 @@
 
 import { statfsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
-import { formatDuration } from "@attestry/core/internal/units";
+import { formatDuration, secondsPerDay } from "@attestry/core/internal/units";
 import { readFileState } from "@attestry/files/internal/state";
 import type { Device } from "../device.ts";
 import type { UploadQueue } from "../upload/upload-queue.ts";
@@ -78,7 +78,7 @@ export interface HealthDeps {
  * Seconds that a segment may wait for registration before that is reported as a problem. A whole day, since a bus may
  * be offline in a garage for hours.
  */
-const maxWaitSeconds = 24 * 3600;
+const maxWaitSeconds = secondsPerDay;
 /** Seconds that an upload may wait after it was refused, and after it failed although segments get registered. */
 const maxRefusedUploadSeconds = 120;
 const maxFailingUploadSeconds = 900;

@@ -5,6 +5,7 @@
  */
 import { hash } from "node:crypto";
 import { unescape as unescapeUrl } from "node:querystring";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Delivery } from "../segmenter.ts";
 import { createMessageSorter, type PublishedMessage, type Subscriber, subscribeOnlyTo } from "./mqtt-subscription.ts";
 import type { WatchedChunk } from "./staleness.ts";
@@ -54,7 +55,7 @@ export function parseMqttAddress(address: string): MqttSubscription | undefined 
 }
 
 /** Seconds for which the broker keeps messages for an offline device. */
-const sessionExpirySeconds = 7 * 24 * 3600;
+const sessionExpirySeconds = 7 * secondsPerDay;
 const closeTimeoutMs = 2000;
 /** Reason codes of brokers that support only version 3.1.1 (MQTT 5 §3.2.2.2, MQTT 3.1.1 §3.2.2.3). */
 const unsupportedVersionCodes = new Set<unknown>([1, 132]);

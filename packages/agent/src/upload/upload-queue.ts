@@ -7,6 +7,7 @@ import { existsSync, readdirSync, rmSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { startOutbox } from "@attestry/core/internal/outbox";
+import { msPerDay } from "@attestry/core/internal/units";
 import { backOff, pause } from "@attestry/core/retry";
 import { findFileState } from "@attestry/files/internal/state";
 import { isDiskFull } from "../content-file.ts";
@@ -94,11 +95,11 @@ interface Retry {
 /** Milliseconds for which a file that may be a replaced recording must stay unchanged, since it may still be copied. */
 const returnDelayMs = 5000;
 /** A replaced recording may be lost for good. So it is given up at this age in milliseconds, after this long a warning. */
-const maxReplacedAgeMs = 30 * 24 * 3600_000;
+const maxReplacedAgeMs = 30 * msPerDay;
 const minWarningMs = 3600_000;
 /** Milliseconds until a failed upload is retried; doubled each time. */
 const initialRetryDelayMs = 60_000;
-const maxRetryDelayMs = 24 * 3600_000;
+const maxRetryDelayMs = msPerDay;
 /** Milliseconds that a recording on a full disk waits for the notary's word. A later answer still makes room. */
 const dropTimeoutMs = 2000;
 /** Milliseconds until the notary is asked again, after it has failed to answer on a full disk. */

@@ -11,7 +11,7 @@ import {
   recordClassName,
   tokenName,
 } from "@attestry/core/client";
-import { formatDuration, formatSize } from "@attestry/core/internal/units";
+import { formatDuration, formatSize, secondsPerDay } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
@@ -128,7 +128,7 @@ function configureSetSilence(devices: Command): void {
 /** @throws USAGE */
 function parseMaxSilence(option: string, text: string): number | "unlimited" | "default" {
   if (text === "unlimited" || text === "default") return text;
-  return (parseDurationMs(text, option, 300, 366 * 86_400) as number) / 1000;
+  return (parseDurationMs(text, option, 300, 366 * secondsPerDay) as number) / 1000;
 }
 
 function adminConnectionOf(options: Options): HttpOptions {

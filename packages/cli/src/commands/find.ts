@@ -4,6 +4,7 @@ import { statSync } from "node:fs";
 import { AttestryError, decodeHex, encodeHex, sha256, spellingsOf } from "@attestry/core";
 import { collectEntries, createNotaryClient, type EntryQuery, type EntrySummary } from "@attestry/core/client";
 import { v } from "@attestry/core/internal/schema";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type CommandContext, type ExitCode, setAction } from "../command.ts";
 import { createErrnoError, notAFileCode } from "../file-error-codes.ts";
@@ -152,7 +153,7 @@ async function buildQueries(options: Options, target: string | undefined): Promi
     ...(target === undefined ? {} : { digest: await resolveDigest(target) }),
     ...(issuer === undefined ? {} : { issuer }),
     ...(from === undefined ? {} : { from: parseTime(from, "--from") }),
-    ...(to === undefined ? {} : { to: parseTime(to, "--to", 86_400) }),
+    ...(to === undefined ? {} : { to: parseTime(to, "--to", secondsPerDay) }),
   };
   return subject === undefined ? [query] : spellingsOf(subject).map((spelling) => ({ ...query, subject: spelling }));
 }

@@ -9,6 +9,7 @@ import {
   tokenId,
   tokenName,
 } from "@attestry/core/client";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
@@ -33,7 +34,6 @@ interface Options extends AdministratorOptions {
 }
 
 const roleNames = ["reader", "creator", "custodian", "administrator", "auditor", "registrar", "issuer"];
-const dayMs = 24 * 60 * 60 * 1000;
 
 export function configure(command: Command): void {
   command.description(
@@ -93,7 +93,7 @@ async function addToken(options: Options, name: string, output: Output): Promise
       : "";
     throw new AttestryError("USAGE", `--role takes ${roleNames.join(", ")}, not "${unknownRole}".${note}`);
   }
-  const expiresAt = new Date(Date.now() + parseWholeNumber(days, "--days", 1, 3650) * dayMs);
+  const expiresAt = new Date(Date.now() + parseWholeNumber(days, "--days", 1, 3650) * msPerDay);
   const request = { name, roles: role, expiresAt, ...(certificate === undefined ? {} : { certificate }) };
   const newToken = await createAdminClient(options).addToken(request).catch(rethrowRefusalAsUsageError("token add"));
   output.printJson(newToken);

@@ -7,6 +7,7 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { encodeHex, type NoteSigner, sha256 } from "@attestry/core";
 import { repeatUntilDone } from "@attestry/core/internal/every";
+import { msPerDay } from "@attestry/core/internal/units";
 import { type MonitorOptions, type MonitorPass, monitorLog } from "@attestry/core/monitor";
 import type { ExitCode } from "../command.ts";
 import { fileError } from "../file-errors.ts";
@@ -36,7 +37,7 @@ export const exitCodeByVerdict: Readonly<Record<MonitorPass["verdict"], ExitCode
 };
 
 /** A service writes a report at this interval (milliseconds) even if nothing changed, to show that it runs. */
-const heartbeatIntervalMs = 86_400_000;
+const heartbeatIntervalMs = msPerDay;
 
 /** @throws UNAVAILABLE_STORAGE, USAGE_FILE when a report or the state cannot be written; USAGE */
 export async function runMonitor(

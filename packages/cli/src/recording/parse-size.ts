@@ -1,6 +1,7 @@
 /** Sizes of recordings and positions in them as people type them: `2s`, `64k`, `1:30`. */
 import type { SegmentSize } from "@attestry/agent";
 import { AttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 
 const bytesPerUnit: Readonly<Record<string, number>> = { "": 1, k: 1024, m: 1024 ** 2, g: 1024 ** 3 };
 const minBytes = 1024;
@@ -19,7 +20,7 @@ export function parseSegmentSize(text: string, option = "--segment"): SegmentSiz
   throw new AttestryError("USAGE", message);
 }
 
-const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3600, d: 86_400 };
+const secondsPerUnit: Readonly<Record<string, number>> = { s: 1, min: 60, h: 3600, d: secondsPerDay };
 
 /**
  * Parses a duration such as `15s`, `10min`, `1h` or `4d` into milliseconds.

@@ -16,6 +16,7 @@ import {
   v,
   withParser,
 } from "@attestry/core/internal/schema";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { standardInput } from "../files/walk-files.ts";
 import { checkFormat, readText, serverUrl } from "../settings/cli-settings.ts";
 import { parseByteSize, parseDurationMs, parseSegmentSize } from "./parse-size.ts";
@@ -98,7 +99,7 @@ export function parseSourceSettings(input: SourceInput, optionNameOf: (name: str
     throw usageError(
       `${optionNameOf("allowRepeats")} requires ${optionNameOf("every")}: only a feed is checked for repeats.`,
     );
-  const maxDurationMs = parseDurationMs(input.length, optionNameOf("length"), 60, 24 * 3600);
+  const maxDurationMs = parseDurationMs(input.length, optionNameOf("length"), 60, secondsPerDay);
   return {
     name,
     source,
@@ -109,7 +110,7 @@ export function parseSourceSettings(input: SourceInput, optionNameOf: (name: str
     quotaBytes,
     maxDurationMs,
     registerIntervalMs: parseRegisterInterval(input.registerEvery, optionNameOf("registerEvery")),
-    maxSilenceMs: parseDurationMs(input.maxSilence, optionNameOf("maxSilence"), 1, 366 * 86_400),
+    maxSilenceMs: parseDurationMs(input.maxSilence, optionNameOf("maxSilence"), 1, 366 * secondsPerDay),
     allowsRepeats: input.allowRepeats === true,
     ...parsePacing(input, optionNameOf),
   };

@@ -3,6 +3,7 @@
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { RegisterNews } from "@attestry/core/client";
 import { repeatUntilDone } from "@attestry/core/internal/every";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type CommandContext, createInterruptSignal, type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp } from "../help.ts";
@@ -67,7 +68,7 @@ async function runFollow(
     output.line("Keep the secret: messages are signed with it (Standard Webhooks), and it is not shown again.");
     return 0;
   }
-  const intervalSeconds = parseWholeNumber(options.every, "--every", 1, 86_400);
+  const intervalSeconds = parseWholeNumber(options.every, "--every", 1, secondsPerDay);
   const filter = record === undefined ? {} : { record };
   // Fetch the record to catch a mistyped number. This is skipped with --key: a party may follow an application whose
   // record does not exist yet.

@@ -3,6 +3,7 @@
 import { mkdir, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { AttestryError, decodeLossyText, isAttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { BridgeOptions } from "@attestry/ledger/corda";
 import type { EvmAccount } from "@attestry/ledger/evm";
 import { findProxyAgent } from "@attestry/platform/internal/process-proxy";
@@ -51,7 +52,7 @@ export async function configureLedgers(
   const schedule =
     intervalSeconds === undefined
       ? {}
-      : { everyMs: parseWholeNumber(intervalSeconds, "--anchor-every", 1, 86_400) * 1000 };
+      : { everyMs: parseWholeNumber(intervalSeconds, "--anchor-every", 1, secondsPerDay) * 1000 };
   const finality =
     options.finality === undefined ? {} : { finality: parseWholeNumber(options.finality, "--finality", 0, 1_000_000) };
   const evmSettings = { ...finality, ...schedule, maxGasPrice: parseMaxGasPrice(options.maxGasPrice) };

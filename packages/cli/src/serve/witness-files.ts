@@ -1,5 +1,6 @@
 /** The files that connect logs and witnesses: a notary's policy, and a witness's lists of logs. */
 import { AttestryError, isAttestryError, parseVerifierKey } from "@attestry/core";
+import { msPerDay, secondsPerDay } from "@attestry/core/internal/units";
 import { groupOf, type ListedLog, parseLogList, satisfies } from "@attestry/core/tlog";
 import { defaultWitnessRequestsPerDay } from "@attestry/platform/internal/settings-schema";
 import type { ServerOptions, WitnessOption } from "@attestry/server";
@@ -22,12 +23,12 @@ type WitnessSettings = Pick<ServerOptions, "witnessQuorum" | "witnessGroup"> & {
 export async function readWitnessSettings(options: WitnessCliOptions, dataDir: string): Promise<WitnessSettings> {
   const settings = await readRequiredWitnesses(options, dataDir);
   const { publicWitness = [], publicWitnessPerDay = String(defaultWitnessRequestsPerDay) } = options;
-  const perDay = parseWholeNumber(publicWitnessPerDay, "--public-witness-per-day", 1, 86_400);
+  const perDay = parseWholeNumber(publicWitnessPerDay, "--public-witness-per-day", 1, secondsPerDay);
   const publicWitnesses = parseWitnessOptions(publicWitness, "--public-witness");
   const twice = publicWitnesses.find((witness) => settings.witnesses.some((other) => isSamePeer(witness, other)));
   if (twice !== undefined)
     throw new AttestryError("USAGE", `${twice.url} is both a public witness and a required one. Name it only once.`);
-  const intervalMs = Math.ceil(86_400_000 / perDay);
+  const intervalMs = Math.ceil(msPerDay / perDay);
   return {
     ...settings,
     witnesses: [...settings.witnesses, ...publicWitnesses.map((witness) => ({ ...witness, intervalMs }))],

@@ -1,5 +1,6 @@
 /** Tells of a problem once a day, and when it is over. What was told is in a file, so it outlasts a restart. */
 import { rmSync, statSync, writeFileSync } from "node:fs";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { NoticeMessage } from "@attestry/server/internal/notice-copy";
 
 export type Notice = Omit<NoticeMessage, "more">;
@@ -11,7 +12,7 @@ export interface ProblemReporter {
   reportEnd(notice: Notice): Promise<boolean>;
 }
 
-const reminderIntervalMs = 86_400_000;
+const reminderIntervalMs = msPerDay;
 const retryDelayMs = 60_000;
 
 /** Neither method rejects because of `send`: its error goes to the journal, and a later call tries again. */

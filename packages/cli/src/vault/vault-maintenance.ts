@@ -2,7 +2,7 @@
 
 import { type RecordClass, recordClassName } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
-import { formatDuration } from "@attestry/core/internal/units";
+import { formatDuration, secondsPerDay } from "@attestry/core/internal/units";
 import type { ExitCode } from "../command.ts";
 import { checkFormat, parseWholeNumber } from "../settings/cli-settings.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
@@ -12,7 +12,8 @@ import { connectVault, type VaultOptions } from "./vault-options.ts";
 export async function changeClass(options: VaultOptions, name: string, output: Output): Promise<ExitCode> {
   const { keep } = options;
   checkFormat("<name>", name, recordClassName);
-  const retention = keep === "forever" ? keep : parseWholeNumber(keep, "--keep", 0, 1_000_000, "forever") * 86_400;
+  const retention =
+    keep === "forever" ? keep : parseWholeNumber(keep, "--keep", 0, 1_000_000, "forever") * secondsPerDay;
   const vault = connectVault(options, "a token with the role administrator");
   return printClasses(await vault.setRecordClass({ name, retention }), output);
 }
@@ -31,7 +32,7 @@ function printClasses(classes: readonly RecordClass[], output: Output): ExitCode
 function describeRetention(retention: number | "forever"): string {
   if (retention === "forever") return "keeps forever";
   if (retention === 0) return "no minimum retention";
-  const days = retention / 86_400;
+  const days = retention / secondsPerDay;
   return `keeps for ${days >= 1 ? `${formatNumber(Math.round(days))} days` : formatDuration(retention)}`;
 }
 

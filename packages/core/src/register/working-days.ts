@@ -1,6 +1,5 @@
 /** Deadlines count working days in UTC: Saturdays, Sundays and the rule file's holidays are skipped. */
-
-const secondsPerDay = 86_400;
+import { secondsPerDay } from "../text/units.ts";
 
 /** The same time of day, that number of working days after `time` (seconds of Unix time). */
 export function deadline(time: number, days: number, holidays: readonly string[]): number {

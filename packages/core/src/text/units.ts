@@ -2,6 +2,7 @@
 
 /** A span of 24 hours. A calendar day can be shorter or longer: see `time-zone.ts`. */
 export const secondsPerDay = 86_400;
+export const msPerDay = 86_400_000;
 
 /** In powers of 1,000, with three significant digits: "1.50 MB". */
 export function formatSize(bytes: number): string {

@@ -2,6 +2,8 @@
  * Any table whose first line names columns of time, latitude and longitude (docs/format/track.md, "Tables as a source").
  * Its cells are separated by commas (RFC 4180), semicolons or tabs, and each row is one line.
  */
+
+import { msPerDay } from "../text/units.ts";
 import { parseUtcTime } from "./parse-utc-time.ts";
 import { type GeoPosition, type TrackPoint, unreadPointAt } from "./track-types.ts";
 
@@ -78,7 +80,6 @@ function parseDecimal(text = ""): number | undefined {
   return /^[+-]?\d{1,20}(?:[.,]\d{1,20})?$/.test(text) ? Number(text.replace(",", ".")) : undefined;
 }
 
-const dayMs = 86_400_000;
 /** Unix times from 2001 to 2286 in seconds, milliseconds and microseconds: each range's start, and its unit in milliseconds. */
 const unixUnits = [
   { from: 1e9, ms: 1000 },
@@ -112,8 +113,8 @@ function parseTime(
   const [, hours, minutes, seconds, half] = match;
   const hour = half === undefined ? Number(hours) : (Number(hours) % 12) + (half.toUpperCase() === "P" ? 12 : 0);
   const timeOfDayMs = Math.round(((hour * 60 + Number(minutes)) * 60 + Number(seconds)) * 1000);
-  const days = Math.max(0, Math.round((previousClockMs - timeOfDayMs) / dayMs));
-  return { clock: { ms: timeOfDayMs + days * dayMs, text } };
+  const days = Math.max(0, Math.round((previousClockMs - timeOfDayMs) / msPerDay));
+  return { clock: { ms: timeOfDayMs + days * msPerDay, text } };
 }
 
 function unitMsOf(title: string): number | undefined {

@@ -1,4 +1,6 @@
 /** Who, other than the agency, confirms that an entry existed, and since when. */
+
+import { secondsPerDay } from "../text/units.ts";
 import { organizationsOf } from "../trust/trust-additions.ts";
 import type { Trust } from "../trust/trust-file.ts";
 import type { Confirmation, LateConfirmation, TimeBound } from "./verify-report.ts";
@@ -32,7 +34,7 @@ export function listConfirmations(times: readonly TimeBound[]): Confirmation[] {
     });
 }
 
-const maxUnremarkedSeconds = 86_400;
+const maxUnremarkedSeconds = secondsPerDay;
 
 /** @param claimedTimes the signer's and the log's, as far as they state one */
 export function findLateConfirmation(

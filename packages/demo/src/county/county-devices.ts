@@ -1,6 +1,7 @@
 /** The county's cameras, bus and drone. Each is enrolled with a key of its own, and stores what it records. */
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createDeviceClient, createVaultClient } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { characterNames, keyFileOf, loadCharacter } from "./county-people.ts";
 
@@ -11,7 +12,7 @@ export const evidenceClass = "evidence";
 export type DeviceRole = keyof typeof deviceNames;
 
 const deviceRoles = Object.keys(deviceNames) as DeviceRole[];
-const evidenceRetentionSeconds = 7 * 365 * 86_400;
+const evidenceRetentionSeconds = 7 * 365 * secondsPerDay;
 const tokenFileOf = (role: DeviceRole): string => `people/${role}.token`;
 
 export async function enrollDevices(context: DemoContext): Promise<void> {

@@ -1,5 +1,6 @@
 /** The treasurer's own database, which a guard watches. */
 import { DatabaseSync } from "node:sqlite";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { DemoContext } from "../stage/demo-context.ts";
 import { parcels } from "./county-survey.ts";
 
@@ -13,5 +14,5 @@ export async function guardTaxPayments({ resolvePath, runOrThrow }: DemoContext)
     db.exec("COMMIT");
   }
   await runOrThrow("guard", "add", "treasurer", "--source", `sqlite:${file}`, "--table", "payments");
-  await runOrThrow("guard", "scan", "treasurer", "--every", String(365 * 86_400));
+  await runOrThrow("guard", "scan", "treasurer", "--every", String(365 * secondsPerDay));
 }

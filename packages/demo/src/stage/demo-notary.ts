@@ -1,5 +1,6 @@
 /** The county's notary, with the local chain. The tour stops and starts it, while the neighboring office keeps running. */
 import { join } from "node:path";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { writeAtomicallySync } from "@attestry/files";
 import { dataFolder, type LedgerConfig, localLedger, type RunningServer, startServer } from "@attestry/server";
 import { countyAgency, countyTimeZone } from "./county-agency.ts";
@@ -65,7 +66,7 @@ export async function startDemoNotary({ folder, publicUrl, portal, mailUrl }: De
       portal,
       agency: countyAgency,
       timeZone: countyTimeZone,
-      auditEvery: 86_400,
+      auditEvery: secondsPerDay,
       alertNetworks: [neighborHost],
       feedsFolder: join(folder.path, feedsFolderName),
       anchoring: [ledger],

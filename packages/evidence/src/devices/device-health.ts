@@ -1,5 +1,6 @@
 /** Whether a device works, by its last report and by how long it may be silent. */
 import type { DeviceReport, DeviceRun } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { judgeRecency } from "@attestry/platform/internal/system";
 
 export interface ReceivedReport {
@@ -27,8 +28,7 @@ export interface DeviceFacts {
   readonly statedSilenceSeconds: number | undefined;
 }
 
-const daySeconds = 86_400;
-const weekSeconds = 7 * daySeconds;
+const weekSeconds = 7 * secondsPerDay;
 /** A recorder reports every minute. */
 const awayAfterSeconds = 300;
 /** A camera may lose its power a little before its recorder does. */
@@ -54,11 +54,11 @@ export function continueReports(previous: ReceivedReport | undefined, received: 
 /** A week, or a day if the device lost contact while it held recordings that the notary lacks. */
 export function defaultSilenceSecondsOf({ report, run }: ReceivedReport): number {
   const hasBacklog = report.uploads > 0 || report.waitedFor > awayAfterSeconds;
-  return hasBacklog && !run?.isStopping ? daySeconds : weekSeconds;
+  return hasBacklog && !run?.isStopping ? secondsPerDay : weekSeconds;
 }
 
 export function maxSilenceSecondsOf({ statedSilenceSeconds, lastReport }: DeviceFacts): number {
-  return statedSilenceSeconds ?? (lastReport === undefined ? daySeconds : defaultSilenceSecondsOf(lastReport));
+  return statedSilenceSeconds ?? (lastReport === undefined ? secondsPerDay : defaultSilenceSecondsOf(lastReport));
 }
 
 export function judgeDevice(facts: DeviceFacts, now: number): DeviceHealth {

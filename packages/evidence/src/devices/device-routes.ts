@@ -3,6 +3,7 @@
 import { AttestryError, decodeBase64Url, parseCoseKey } from "@attestry/core";
 import { type DeviceState, tokenName } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { principalOf } from "@attestry/notary/internal/access";
 import { commonLimits, defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import { toIsoTime } from "@attestry/platform/internal/system";
@@ -52,7 +53,7 @@ const runSchema = Type.Object({
   isStopping: Type.Optional(Type.Boolean({ description: "Whether this is its last report before a clean stop" })),
 });
 const maxSilenceSchema = Type.Union(
-  [Type.Integer({ minimum: 300, maximum: 366 * 86_400 }), Type.Literal("unlimited"), Type.Literal("default")],
+  [Type.Integer({ minimum: 300, maximum: 366 * secondsPerDay }), Type.Literal("unlimited"), Type.Literal("default")],
   { description: "Seconds, from 5 minutes to 366 days. The default is at most 7 days" },
 );
 const deviceSchema = defineResource("DeviceState", "A device, with its last report", {

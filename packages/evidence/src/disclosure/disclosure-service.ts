@@ -3,6 +3,7 @@
 import { setTimeout } from "node:timers/promises";
 import { AttestryError, checkCustodyText } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { hashSecret, labelOf, ownerKeyOf, type Principal } from "@attestry/notary/internal/access";
 import { isMailAddress } from "@attestry/notary/internal/notices";
 import { leaderDuty } from "@attestry/notary/internal/peers";
@@ -48,8 +49,6 @@ export interface DisclosureService {
   start(): Promise<void>;
   close(): Promise<void>;
 }
-
-const daySeconds = 24 * 3600;
 
 export function createDisclosureService(deps: DisclosureDeps): DisclosureService {
   const { vault, notary, mail, now, logger } = deps;
@@ -131,7 +130,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
           exhibits: exhibits.map((exhibit) => exhibit.id).join(" "),
           objects: objectIds.join(" "),
           made_at: now(),
-          expires_at: now() + request.days * daySeconds,
+          expires_at: now() + request.days * secondsPerDay,
           state: "packing",
           received_at: null,
           ending: null,

@@ -8,6 +8,7 @@ import { mkdir, open, readdir, readFile, rename, rm, stat, utimes, writeFile } f
 import { join } from "node:path";
 import { AttestryError, decodeUtf8, encodeUtf8, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { msPerDay } from "@attestry/core/internal/units";
 import { checkRoom, roomCheckIntervalBytes } from "@attestry/platform/internal/folder";
 import { decrypt, encrypt, encryptionOverheadBytes } from "@attestry/platform/internal/keys";
 import type { Vault } from "@attestry/vault/internal/vault";
@@ -35,7 +36,7 @@ export interface WorkingFiles {
 
 const segmentBytes = 256 * 1024;
 const storedSegmentBytes = segmentBytes + encryptionOverheadBytes;
-const maxUnusedMs = 14 * 24 * 3_600_000;
+const maxUnusedMs = 14 * msPerDay;
 const maxTotalBytes = 20e9;
 /** A file that was used since then may be playing. */
 const recentUseMs = 3_600_000;

@@ -2,6 +2,7 @@
 import { X509Certificate } from "node:crypto";
 import { isAttestryError, type PublicKey } from "@attestry/core";
 import { readChannelHeader } from "@attestry/core/fabric";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { LedgerHealth } from "../ledger.ts";
 import type { FabricChannel } from "./channel.ts";
 import type { ChaincodeCaller } from "./proposal.ts";
@@ -28,7 +29,7 @@ export async function readHealth(
 }
 
 function findExpiryProblems({ certificate }: ChaincodeCaller): string[] {
-  const days = Math.floor((Date.parse(new X509Certificate(certificate).validTo) - Date.now()) / 86_400_000);
+  const days = Math.floor((Date.parse(new X509Certificate(certificate).validTo) - Date.now()) / msPerDay);
   if (days >= expiryWarningDays) return [];
   return [
     days < 0

@@ -16,6 +16,7 @@ import {
   type CertificateParty,
   encodeCertificateContent,
 } from "@attestry/core/certificates";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { derInteger } from "@attestry/core/timestamp";
 
 /** DER in base64; the key as PKCS #8. */
@@ -86,7 +87,7 @@ function createCredential(
     issuer,
     subject: use === "authority" ? issuer : partyOf(name, key),
     notBefore: now,
-    notAfter: now + certificateProfiles[use].years * 365 * 86_400,
+    notAfter: now + certificateProfiles[use].years * 365 * secondsPerDay,
     keyIds: false,
     ...extensionsOf(use, name),
   });

@@ -2,6 +2,7 @@
 
 import { existsSync } from "node:fs";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
+import { msPerDay } from "@attestry/core/internal/units";
 import { isListening } from "../free-ports.ts";
 import { type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { NodeObservation } from "../network-kind.ts";
@@ -14,7 +15,7 @@ import { hasMemberKeys } from "./member-keys.ts";
 import { nodeAddressOf, notaryNodeName } from "./node-config.ts";
 import { hasCurrentMap, listLocalNodes } from "./prepare-nodes.ts";
 
-const expiryWarningMs = 90 * 86_400_000;
+const expiryWarningMs = 90 * msPerDay;
 
 export async function observeNode(
   network: NetworkFolder,

@@ -11,6 +11,7 @@ import {
   encodeRevocationContent,
   type Name,
 } from "@attestry/core/certificates";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { DerReader } from "@attestry/core/timestamp";
 
 export interface IssuedCertificate {
@@ -51,7 +52,7 @@ export function issueCertificate(
     issuer: partyOf(issuer),
     subject: partyOf(subject),
     notBefore,
-    notAfter: now + validityYears * 365 * 86_400,
+    notAfter: now + validityYears * 365 * secondsPerDay,
     ...(authority === undefined
       ? { authority: {}, usage: ["keyCertSign", "cRLSign"] }
       : { usage: ["digitalSignature"] }),

@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
+import { msPerDay } from "@attestry/core/internal/units";
 import { signAnchorCall } from "@attestry/ledger/fabric";
 import { isLocalTrial, type NetworkFolder, networkPathsOf } from "../network-folder.ts";
 import type { ChannelAccess, NodeObservation, StartedNetwork } from "../network-kind.ts";
@@ -186,7 +187,7 @@ async function observeRemoteNode(
 }
 
 /** How long before a certificate expires the warning begins. The members need time to vote. */
-const expiryWarningMs = 60 * 86_400_000;
+const expiryWarningMs = 60 * msPerDay;
 
 function describeExpiry({ orderer, ordererTls, peer, peerTls, member }: FabricNode): string | undefined {
   const certificates = [

@@ -1,4 +1,5 @@
 /** The versions of the programs that new networks get, and what to say when one should not be relied on. */
+import { msPerDay } from "@attestry/core/internal/units";
 
 interface ProgramPin {
   readonly title: string;
@@ -34,7 +35,7 @@ export function listPinWarnings(program: PinnedProgram, now: Date): string[] {
   return [program, ...(runtime === undefined ? [] : [runtime])].flatMap((name) => {
     const { title, version, pinnedOn, isUnmaintained } = programPins[name];
     if (isUnmaintained) return [`${title} ${version} gets no security fixes any more.`];
-    const ageDays = Math.floor((now.getTime() - Date.parse(pinnedOn)) / 86_400_000);
+    const ageDays = Math.floor((now.getTime() - Date.parse(pinnedOn)) / msPerDay);
     if (ageDays <= maxAgeDays) return [];
     return [
       `${title} ${version} is old: Attestry chose it on ${pinnedOn}, ${ageDays} days ago. It may lack security fixes. ` +

@@ -6,6 +6,7 @@
 import { join } from "node:path";
 import { isAttestryError } from "@attestry/core";
 import { looseObject, recordSchemaOf, v } from "@attestry/core/internal/schema";
+import { msPerDay } from "@attestry/core/internal/units";
 import { loadEvmNetwork } from "../evm/evm-network.ts";
 import type { EvmNodeAddress } from "../evm/node-addresses.ts";
 import type { ValidatorVoter } from "../evm/validator-voter.ts";
@@ -18,7 +19,7 @@ type SavedVotes = Record<string, v.InferOutput<typeof voteSchema>>;
 const voteSchema = looseObject({ isToJoin: v.boolean(), made: v.number() });
 
 /** How long a vote is remembered: as long as the matching proposal stays open in the anchors' contract. */
-const voteTtlMs = 30 * 86_400_000;
+const voteTtlMs = 30 * msPerDay;
 
 const votesFileOf = ({ path }: NetworkFolder): string => join(path, "votes.json");
 

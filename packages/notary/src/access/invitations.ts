@@ -1,4 +1,6 @@
 /** Enrollment codes of devices. A code is stored as its hash, in a sealed row; its use is a fact in the log. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Proved } from "../log/map/notary-state.ts";
 import { createSealedStore } from "../log/state/sealed-collection.ts";
 import type { AccessStore, Invitation } from "./access-store.ts";
@@ -15,7 +17,7 @@ export interface Invitations {
 }
 
 /** How long an enrollment code is valid: long enough for a technician to take it to the device. */
-export const enrollmentCodeTtlSeconds: number = 24 * 3600;
+export const enrollmentCodeTtlSeconds: number = secondsPerDay;
 
 export function createInvitations(store: AccessStore, sources: RunningSources): Invitations {
   const rows = createSealedStore(invitationRows, sources);

@@ -6,6 +6,7 @@
 import { createHmac } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { batchCalls } from "@attestry/platform/internal/system";
 import { createSealedStore, defineSealedCollection, type SealedCollection } from "../log/state/sealed-collection.ts";
 import type { AccessControl } from "./access-control.ts";
@@ -88,7 +89,7 @@ export function createRequestKeyGuard(
     if (key === undefined) return act();
     await removeExpired();
     const id = hashOf(owner, key);
-    const isNew = await claim({ id, request: hashOf(id, route, body), expires_at: now() + keptDays * 86_400 });
+    const isNew = await claim({ id, request: hashOf(id, route, body), expires_at: now() + keptDays * secondsPerDay });
     try {
       return await act();
     } catch (error) {

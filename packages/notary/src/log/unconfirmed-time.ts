@@ -4,6 +4,7 @@
  * then destroys nothing, and a right date that nobody confirms only delays such acts.
  */
 import { existsSync, readFileSync, rmSync } from "node:fs";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { writeAtomically } from "@attestry/files";
 
 export interface UnconfirmedTime {
@@ -17,7 +18,7 @@ export interface UnconfirmedTime {
 }
 
 /** Seconds. A shorter gap, such as a night, needs no confirmation. */
-const longGapSeconds = 86_400;
+const longGapSeconds = secondsPerDay;
 
 export const confirmClockHint =
   "If the date is right, start the notary once with --clock-is-right (docs/reference/operations.md#clock).";

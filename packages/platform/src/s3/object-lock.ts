@@ -1,5 +1,6 @@
 /** Reads and sets Object Lock's retention: GetObjectLockConfiguration, GetObjectRetention and PutObjectRetention. */
 import { AttestryError, encodeUtf8 } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { S3Client, S3Response } from "./s3-requests.ts";
 import { xmlTextOf } from "./s3-xml.ts";
 
@@ -41,7 +42,7 @@ export function createObjectLock({ send, toError }: S3Client, keyPrefix: string)
       if (xmlTextOf(xml, "ObjectLockEnabled") !== "Enabled") return undefined;
       const days = Number(xmlTextOf(xml, "Days") ?? 0) + 365 * Number(xmlTextOf(xml, "Years") ?? 0);
       const mode = modeOf(xml);
-      const defaultRetention = mode !== undefined && days > 0 ? { mode, periodMs: days * 86_400_000 } : undefined;
+      const defaultRetention = mode !== undefined && days > 0 ? { mode, periodMs: days * msPerDay } : undefined;
       return { defaultRetention, nowMs: serverTimeOf(response) };
     },
     async readRetention(name, versionId) {

@@ -1,4 +1,6 @@
 /** The settings that name who vouches for the log and its papers: witnesses, ledgers, authorities, the PDF certificate. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { httpUrlFormat, patternFormat, type SettingGroup, urlAndFileFormat, wholeNumberFormat } from "./setting.ts";
 
 /** One request every ten minutes. `attestry trust export --format log-list` declares the same rate. */
@@ -38,7 +40,7 @@ export const witnessSettings: SettingGroup = {
       flags: "--public-witness-per-day <n>",
       description: `the most requests a day to each public witness (default: ${defaultWitnessRequestsPerDay})`,
       example: "288",
-      format: wholeNumberFormat(1, 86_400),
+      format: wholeNumberFormat(1, secondsPerDay),
     },
     runBy: {
       flags: "--run-by <name=organization>",
@@ -140,7 +142,7 @@ export const anchoringSettings: SettingGroup = {
       description:
         "seconds between anchors and time stamps, while the log grows (default: 60; local chain: 30; Fabric: 600)",
       example: "60",
-      format: wholeNumberFormat(1, 86_400),
+      format: wholeNumberFormat(1, secondsPerDay),
     },
   },
 };

@@ -10,6 +10,7 @@ import {
   encodeCertificateContent,
   encodeRevocationContent,
 } from "@attestry/core/certificates";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { type Certificate, derBits, derContext, derElement, derOid, derSequence } from "@attestry/core/timestamp";
 import { encodeEcdsaSignature } from "./signed-data.ts";
 
@@ -35,7 +36,7 @@ export interface AuthorityCertificates {
 
 const rootFields: Partial<CertificateFields> = { authority: { pathLength: 0 }, usage: ["keyCertSign", "cRLSign"] };
 /** Seconds for which a revocation list is valid. */
-const crlTtlSeconds = 7 * 86_400;
+const crlTtlSeconds = 7 * secondsPerDay;
 
 /** @throws MALFORMED_KEY when a key is not P-256, USAGE when the name is empty or too long */
 export async function createAuthorityCertificates(

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { AttestryError, equalBytes, parsePemCertificates, type Signer } from "@attestry/core";
 import { encodePem } from "@attestry/core/certificates";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { type Certificate, parseCertificate } from "@attestry/core/timestamp";
 import type { Logger } from "pino";
 import { createFileSigner, openOrCreateSigner, type Passphrase } from "../keys/file-signer.ts";
@@ -103,7 +104,7 @@ async function createCertificates(authority: Signer, path: string, options: Nota
   const { folder, origin, publicUrl, now, passphrase } = options;
   const root = await openOrCreateSigner(join(folder, "tsa-root.pem"), { algorithm: "ES256", passphrase });
   const notBefore = now() - 60;
-  const notAfter = notBefore + validityYears * 365 * 86_400;
+  const notAfter = notBefore + validityYears * 365 * secondsPerDay;
   // X.509 limits the length of the name; the random part still distinguishes the roots of two logs.
   const name = `${origin.slice(0, 39)} ${randomBytes(4).toString("hex")}`;
   const crlUrl = publicUrl && `${publicUrl}/tsa/crl`;

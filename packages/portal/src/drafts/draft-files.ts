@@ -3,13 +3,14 @@
  * holds. So a file cannot be read once its draft is gone, even if a closed tab has left it behind.
  */
 import { encodeBase64Url } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { clear, createStore, del, delMany, get, keys, set } from "idb-keyval";
 import { decryptBytes, encryptBytes } from "./draft-cipher.ts";
 import type { FileReference } from "./encode-values.ts";
 
 /** More than an application's document may have. A file is encrypted in memory. */
 const maxFileBytes = 32 * 1024 * 1024;
-const maxAgeMs = 7 * 86_400_000;
+const maxAgeMs = 7 * msPerDay;
 const store = createStore("attestry-drafts", "files");
 
 const createSecret = (): string => encodeBase64Url(crypto.getRandomValues(new Uint8Array(32)));

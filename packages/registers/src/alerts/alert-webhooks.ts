@@ -9,6 +9,7 @@ import { AttestryError, encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import type { NewFollow } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { TaskGate, TaskNeeds } from "@attestry/notary/internal/notary";
 import {
   encodeWebhookSecret,
@@ -81,7 +82,7 @@ export const alertNeeds: TaskNeeds = { openOffice: true, outsideAccess: true };
 
 /** A subscription is ended once an alert has failed this many times and is `retryPeriodSeconds` old. */
 const minAttempts = 10;
-const retryPeriodSeconds = 3 * 24 * 3600;
+const retryPeriodSeconds = 3 * secondsPerDay;
 /** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const reservationSeconds = 30;
 

@@ -4,6 +4,7 @@
  */
 import { hasCode } from "@attestry/core/internal/fallback";
 import { localize } from "@attestry/core/internal/register";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { isGranted, type Rules } from "@attestry/core/register";
 import type { PublicMail } from "@attestry/notary/internal/notices";
 import { limitRows } from "@attestry/platform/internal/sql";
@@ -40,7 +41,7 @@ interface Scan {
 const pageSize = 200;
 const minDelaySeconds = 60;
 /** A finished scan is repeated too, since a repair may bring subscriptions back. */
-const maxDelaySeconds = 24 * 3600;
+const maxDelaySeconds = secondsPerDay;
 
 const showsPublic = ({ visibility }: Rules, part: "names" | "application"): boolean =>
   isGranted(visibility.public, "record") && isGranted(visibility.public, part);

@@ -8,6 +8,7 @@ import { createHash, randomBytes } from "node:crypto";
 import { AttestryError } from "@attestry/core";
 import type { MailSubscription } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { isGranted } from "@attestry/core/register";
 import { isMailAddress } from "@attestry/notary/internal/notices";
 import { createRateLimiter } from "@attestry/platform/internal/http";
@@ -71,7 +72,7 @@ export interface MailAlertDeps extends MailDeliveryDeps {
 }
 
 /** How long a confirmation link is valid. */
-const linkTtlSeconds = 24 * 3600;
+const linkTtlSeconds = secondsPerDay;
 /** A reserved subscription id. The key that encrypts confirmation links is derived from this id's secret. */
 const confirmationSubscriptionId = "confirmation";
 

@@ -1,4 +1,6 @@
 /** Finds alerts that are missing from the queue according to proved state, raises an alarm, and queues them again. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createSealCheck } from "@attestry/platform/internal/keys";
 import type { RegisterStore } from "../store/register-store.ts";
 import { alertCheckWindowSeconds, filterQueueable, findMissingAlerts } from "../store/state/due-alerts.ts";
@@ -19,7 +21,7 @@ export interface QueueCheck {
 
 /** The time from start-up to the first check of all recent applications. Later ones are `checkIntervalSeconds` apart. */
 export const firstCheckDelaySeconds = 60;
-const checkIntervalSeconds = 24 * 3600;
+const checkIntervalSeconds = secondsPerDay;
 const pageSize = 200;
 
 export function createQueueCheck(context: RegisterContext, store: RegisterStore, signal: AbortSignal): QueueCheck {

@@ -6,6 +6,7 @@
 
 import { AttestryError, concatBytes, encodeHex, encodeUtf8, isAttestryError, sha256 } from "@attestry/core";
 import type { ApplicationDocument } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { type RegisterParty, recordsOf } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { paperContentTypes } from "@attestry/vault/internal/papers";
@@ -39,7 +40,7 @@ export interface NewDocument {
 const maxNotes = 64;
 
 /** Seconds after which the same open request counts as a reminder, and is sent again. */
-const reminderAfterSeconds = 24 * 3600;
+const reminderAfterSeconds = secondsPerDay;
 
 export function documentsOf({ notes = [] }: RegisterApplication): DocumentNote[] {
   return notes.filter((note) => note.kind === "document");

@@ -3,6 +3,7 @@
 import type { ApplicationWarning } from "@attestry/core/client";
 import { deceasedKind, isSealed, parseStepMeaning } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { msPerDay, secondsPerDay } from "@attestry/core/internal/units";
 import {
   charges,
   type Decision,
@@ -35,7 +36,7 @@ export interface WarningInput extends Pick<RegisterApplication, "number" | "step
 }
 
 /** Seconds before an application's deadline at which the warning starts. */
-const deadlineWarningSeconds = 5 * 24 * 3600;
+const deadlineWarningSeconds = 5 * secondsPerDay;
 
 /** The most records that a warning names. */
 const maxDuplicates = 3;
@@ -106,7 +107,7 @@ async function findLateWarnings({
   const reportedAt = Date.parse(formatLocalDay((firstStep?.parsedStep ?? step).at.time, timeZone));
   return [...new Map(dates.map(({ name, digest }) => [name, digest]))].flatMap(([name, digest]) => {
     const maxDays = rules.fields[name]?.late ?? 0;
-    const isLate = reportedAt - Date.parse(findOpening(digest)?.value ?? "") > maxDays * 86_400_000;
+    const isLate = reportedAt - Date.parse(findOpening(digest)?.value ?? "") > maxDays * msPerDay;
     return isLate
       ? [{ code: "LATE" as const, message: `It was reported more than ${maxDays} days after the ${name}.` }]
       : [];

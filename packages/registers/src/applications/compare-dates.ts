@@ -14,6 +14,7 @@ import {
   stateOfOperand,
 } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { msPerDay } from "@attestry/core/internal/units";
 import { type Hash, isDay, type RecordState, type Rules, type Step, valuesIn } from "@attestry/core/register";
 import { correctHistory } from "../model/corrected-history.ts";
 import type { Refusal } from "../model/register-kind.ts";
@@ -117,7 +118,7 @@ async function findLateRefusals(context: ReadContext, rules: Rules, comparedStep
   const labelOf = (language: string): string => profileLabelOf(profile, "steps", lateStep, language);
   return [...dates].flatMap(([name, day = ""]) => {
     const days = rules.fields[name]?.late ?? 0;
-    if (!(today - Date.parse(day) > days * 86_400_000)) return [];
+    if (!(today - Date.parse(day) > days * msPerDay)) return [];
     const text = {
       en: `More than ${days} days have passed since the birth. Apply for “${labelOf("en")}” (${lateStep}) instead, with evidence. It also needs a senior officer.`,
       es: `Han pasado más de ${days} días desde el nacimiento. Solicite “${labelOf("es")}” (${lateStep}), con pruebas. También la debe aprobar un funcionario superior.`,

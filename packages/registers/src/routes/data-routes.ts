@@ -1,6 +1,7 @@
 /** Registers as data: all records for another system, credentials for wallets, and erasure on a lawful order. */
 
 import { AttestryError, decodeBase64Url, encodeBase64, parseCoseKey } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
 import { createSharedValues } from "@attestry/notary/internal/access-store";
 import { requestOriginOf } from "@attestry/notary/internal/routes";
@@ -19,7 +20,7 @@ import { accountViewerOf, createActionLogger } from "./request-viewer.ts";
 import { recordParams, registerParams } from "./value-schemas.ts";
 
 /** An export that pauses for longer is recorded again. */
-const maxPauseSeconds = 86_400;
+const maxPauseSeconds = secondsPerDay;
 
 export function addDataRoutes(
   app: FastifyInstance,

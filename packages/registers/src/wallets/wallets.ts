@@ -9,6 +9,7 @@ import { claimsOf, issueCredential } from "@attestry/core/credential";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { listProfileFields, parseProfile } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { parseRules } from "@attestry/core/register";
 import { generateSecret, type NotaryIssuer } from "@attestry/notary/internal/access";
 import type { SharedValues } from "@attestry/notary/internal/access-store";
@@ -60,7 +61,7 @@ const exchangeContentType = "application/vnd.attestry.wallet-exchange";
 const listTtlSeconds = 60;
 /** Seconds after which a verifier must not use a status list. */
 const listValiditySeconds = 3600;
-const ownRootTtlSeconds = 100 * 365 * 86_400;
+const ownRootTtlSeconds = 100 * 365 * secondsPerDay;
 const retryHint = 'Choose "Add to wallet" again.';
 
 export function createWallets(deps: WalletsDeps): Wallets {

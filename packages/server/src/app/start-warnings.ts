@@ -4,6 +4,7 @@
  */
 
 import { findSoleHolderWarning } from "@attestry/core/internal/register";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { parseRules } from "@attestry/core/register";
 import { confirmClockHint } from "@attestry/notary/internal/log";
 import { findExposureWarning } from "@attestry/registers/internal/applications";
@@ -17,7 +18,7 @@ export async function findWarnings(
   { notary, folder, pdfSigning, agency }: BaseServices,
   { missingFiles = [], pdfProblem }: ServerOptions,
 ): Promise<string[]> {
-  const days = Math.round(notary.unconfirmedSeconds() / 86_400);
+  const days = Math.round(notary.unconfirmedSeconds() / secondsPerDay);
   const clockWarning = `Nothing confirms that ${days} day${days === 1 ? " has" : "s have"} passed, so that time ends no application and no retention. ${confirmClockHint}`;
   const sealWarning = (await findSealProblem(agency))?.join(" ");
   const warnings: string[] = days > 0 ? [clockWarning] : [];

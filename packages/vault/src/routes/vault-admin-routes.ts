@@ -4,6 +4,7 @@
  */
 import { isAttestryError } from "@attestry/core";
 import { recordClassName } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { type ActionFacts, type ActionName, principalOf } from "@attestry/notary/internal/access";
 import { defineResource, forbidCaching } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
@@ -29,9 +30,12 @@ const keyStateSchema = defineResource("VaultKeys", "The vault's keys", {
 const classSetting = Type.Object(
   {
     name: Type.String({ ...recordClassName }),
-    retention: Type.Union([Type.Integer({ minimum: 0, maximum: maxRetentionDays * 86_400 }), Type.Literal("forever")], {
-      description: "Minimum retention in seconds, or forever",
-    }),
+    retention: Type.Union(
+      [Type.Integer({ minimum: 0, maximum: maxRetentionDays * secondsPerDay }), Type.Literal("forever")],
+      {
+        description: "Minimum retention in seconds, or forever",
+      },
+    ),
   },
   strict,
 );

@@ -1,5 +1,6 @@
 /** In a feed of changes, a file may come after its row. The row is held until then, and the file completes its record. */
 import type { FeedRefusal } from "@attestry/core/client";
+import { msPerDay } from "@attestry/core/internal/units";
 import { inChunks } from "@attestry/platform/internal/system";
 import type { Comparison, ExportFile, FeedItem, FeedTarget } from "../model/feed-target.ts";
 import type { HeldRow, RefusalEntry } from "../store/refusal-list.ts";
@@ -15,7 +16,7 @@ export interface LateRow {
 }
 
 /** A record that was taken without its file waits this long for it. A refused row waits while it is open. */
-const maxWaitMs = 90 * 86_400_000;
+const maxWaitMs = 90 * msPerDay;
 const pageSize = 500;
 /** No record has this file, so comparing it shows what a record would do with its first. */
 const unknownFile: ExportFile = { path: "", size: 1, sha256: "0".repeat(64) };

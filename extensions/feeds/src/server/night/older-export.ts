@@ -1,4 +1,6 @@
 /** Whether a later export was taken before this one, so that it must not change or end any record. */
+
+import { msPerDay } from "@attestry/core/internal/units";
 import { sortNaturally } from "@attestry/intake/feed";
 import type { StoredNight } from "../store/feed-store.ts";
 
@@ -12,7 +14,7 @@ export interface ExportKind {
 
 /** A mistyped year must not make every later set look older. A day is allowed for, since zones differ. */
 const isDatedAhead = ({ set = "", startedAt }: StoredNight): boolean =>
-  Date.parse(set.slice(0, 10)) > Date.parse(startedAt) + 86_400_000;
+  Date.parse(set.slice(0, 10)) > Date.parse(startedAt) + msPerDay;
 
 /** The key of the newest dated set that was taken. */
 export const findLastSet = (nights: readonly StoredNight[]): string | undefined =>

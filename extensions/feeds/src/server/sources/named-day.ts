@@ -1,11 +1,11 @@
 /** Reads the day in a file's name, such as `D2026120101id.29` or `12-01-2026cfn.txt`. */
 
 import { startOfDay } from "@attestry/core/internal/time-zone";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { DayOrder } from "@attestry/intake/feed";
 
 type Reading = readonly [year: string, month: string, day: string];
 
-const dayMs = 86_400_000;
 /** An earlier year of two digits is more likely a part of a serial number. */
 const firstShortYear = 2015;
 const monthNames = "january february march april may june july august september october november december".split(" ");
@@ -46,7 +46,7 @@ export function findNamedDay(name: string, dayOrder: DayOrder | undefined, nowMs
   ];
   if (day !== undefined) return day;
   const isPlausible = (reading: string): boolean =>
-    reading >= String(firstShortYear) && Date.parse(reading) <= nowMs + 366 * dayMs;
+    reading >= String(firstShortYear) && Date.parse(reading) <= nowMs + 366 * msPerDay;
   // The first form that fits decides, since a time of day that follows may look like a later form.
   const forms = [
     readAll(monthDayYear, (month, day, year) => [[year, month, day]]),

@@ -1,4 +1,6 @@
 /** Which of a folder's tables belong together. In a feed of changes, each dated set of them is one night. */
+
+import { msPerDay } from "@attestry/core/internal/units";
 import {
   createFileMatcher,
   dayFormatOf,
@@ -27,7 +29,7 @@ export interface TableSet {
 }
 
 /** An incomplete set holds the later ones back for this long, so that their corrections apply in order. */
-export const maxHoldMs: number = 24 * 3_600_000;
+export const maxHoldMs: number = msPerDay;
 /** A set sees the archives of so many days before its own, since an image may come before its row. */
 const archiveDays = 31;
 
@@ -161,7 +163,7 @@ export function chooseArchivesOf(
 ): (archives: readonly string[]) => string[] {
   return (archives) => {
     const dayOf = (archive: string): string => findNamedDay(archive, dayFormatOf(mapping).order, nowMs) ?? day ?? "";
-    const ageOf = (archive: string): number => (Date.parse(day ?? "") - Date.parse(dayOf(archive))) / 86_400_000 || 0;
+    const ageOf = (archive: string): number => (Date.parse(day ?? "") - Date.parse(dayOf(archive))) / msPerDay || 0;
     // If each export has its rows' files, an earlier archive would hide that one was deleted.
     const maxAge = repeatsFiles ? 0 : archiveDays;
     const near = archives.filter((archive) => ageOf(archive) <= maxAge && (seesLater || ageOf(archive) >= 0));

@@ -3,6 +3,7 @@
  * and every headline, color and exit code follows from its result alone.
  */
 import { type Force, toEndReason } from "../../statement/standing-marks.ts";
+import { secondsPerDay } from "../../text/units.ts";
 import type { LaterStatement, Report } from "../../verify/verify-report.ts";
 import type { LaterInstrument, OrderStatus, VersionStatus } from "../api-types.ts";
 import type { JudgedAttachment, JudgeResult, RecordAnswer } from "./judge-types.ts";
@@ -22,7 +23,7 @@ export interface StandingContext {
 }
 
 /** How old a status proof or a mirror may be, if the trust file does not say. */
-const defaultMaxAgeSeconds = 24 * 3600;
+const defaultMaxAgeSeconds = secondsPerDay;
 /** A day has ended in every time zone this long after it has ended in UTC. */
 const latestZoneSeconds = 12 * 3600;
 

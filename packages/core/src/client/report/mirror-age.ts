@@ -1,7 +1,8 @@
 /** Says how old a mirror's copy of the log is. */
+import { secondsPerDay } from "../../text/units.ts";
 
 const units = [
-  ["day", 86_400],
+  ["day", secondsPerDay],
   ["hour", 3600],
   ["minute", 60],
 ] as const;

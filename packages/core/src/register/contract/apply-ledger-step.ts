@@ -3,6 +3,7 @@
  * check names, land, links or priority. The log decides those, and its key must sign each step too.
  */
 
+import { secondsPerDay } from "../../text/units.ts";
 import type { LedgerChange } from "../ledger/ledger-change.ts";
 import { type LedgerEntry, type LedgerRecord, maxDenominator, nobody } from "../ledger/ledger-record.ts";
 import { maxLedgerWaitSeconds, nextLedgerVersion } from "../ledger/ledger-version.ts";
@@ -70,7 +71,8 @@ export function takeStep(context: LedgerStepContext): LedgerRecord[] {
   if (now > change.lapse + (lacksApprovals ? 0 : maxLedgerWaitSeconds)) throw new NotTaken("LAPSED");
   if (lacksApprovals) throw new NotTaken(isStopped ? "RESTRICTED" : "APPROVALS");
   const { announced = Number.POSITIVE_INFINITY } = context;
-  if (now < change.notice || (rule.notice > 0 && now < announced + rule.notice * 86_400)) throw new NotTaken("NOTICE");
+  if (now < change.notice || (rule.notice > 0 && now < announced + rule.notice * secondsPerDay))
+    throw new NotTaken("NOTICE");
   return after;
 }
 

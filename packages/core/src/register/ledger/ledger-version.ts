@@ -1,6 +1,7 @@
 /** How a step advances the ledger state of its records. */
 import { encodeHex } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
+import { secondsPerDay } from "../../text/units.ts";
 import { encodeWords } from "../abi/abi-words.ts";
 import type { Hash, RecordState } from "../record-state.ts";
 import type { Rules } from "../register-rules.ts";
@@ -8,7 +9,7 @@ import { type Step, stepHash } from "../register-step.ts";
 import { type LedgerVersion, ledgerVersionOf, nobody } from "./ledger-record.ts";
 
 /** Seconds that approvals stay valid on a ledger after the approval deadline. */
-export const maxLedgerWaitSeconds: number = 365 * 86_400;
+export const maxLedgerWaitSeconds: number = 365 * secondsPerDay;
 
 /**
  * @param old the record's version before the step; undefined if the step opens the record

@@ -4,6 +4,7 @@
  */
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { v } from "@attestry/core/internal/schema";
+import { msPerDay } from "@attestry/core/internal/units";
 import { backOff } from "@attestry/core/retry";
 import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
@@ -54,7 +55,7 @@ const maxLines = 100;
 const maxLineLength = 500;
 const maxRecentLines = 10_000;
 /** Limits on bundles for recipients other than the people on duty: their number, and their age. */
-const otherRecipientLimits = { maxCount: 1000, maxAgeMs: 3 * 86_400_000 };
+const otherRecipientLimits = { maxCount: 1000, maxAgeMs: 3 * msPerDay };
 
 const textSchema = v.string();
 const outboxFileSchema = v.array(

@@ -2,6 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import type { RegisterParty } from "@attestry/core/register";
 import { createDerivedStore } from "../../log/state/derived-collection.ts";
@@ -163,7 +164,7 @@ export function createStaffDirectory({
     computeChange: (people: readonly Person[]) => Person,
   ): Promise<StaffInvite> {
     const secret = generateSecret();
-    const expiresAt = now() + days * 86_400;
+    const expiresAt = now() + days * secondsPerDay;
     const person = await changePerson(actor, action, (people) => {
       const invitation = {
         secretHash: hashSecret(secret),

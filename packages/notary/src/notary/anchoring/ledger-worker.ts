@@ -5,6 +5,7 @@
 
 import { once } from "node:events";
 import { AttestryError, isAttestryError, type KeyChange, type Signer } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { backOff, pause } from "@attestry/core/retry";
 import {
   type Anchorer,
@@ -83,7 +84,7 @@ export interface LedgerWorker {
 const maxRetryDelayMs = 60_000;
 /** Prices change, so a longer forecast would say nothing. */
 const maxFundedDays = 365;
-const monthMs = 30 * 86_400_000;
+const monthMs = 30 * msPerDay;
 
 export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
   const { config, origin, signer, readHead, peers, gate, signal, logger } = options;
@@ -214,7 +215,7 @@ export function createLedgerWorker(options: LedgerWorkerOptions): LedgerWorker {
         problem: status.problem ?? peerProblem ?? health?.problem ?? getOverdueProblem?.(),
         isOverdue: getOverdueProblem?.() !== undefined,
         ...(health?.fundedAnchors !== undefined && {
-          fundedDays: Math.min(Math.floor((health.fundedAnchors * config.everyMs) / 86_400_000), maxFundedDays),
+          fundedDays: Math.min(Math.floor((health.fundedAnchors * config.everyMs) / msPerDay), maxFundedDays),
         }),
         ...(health?.nodeProblems && { nodeProblems: health.nodeProblems }),
         kind: config.kind,

@@ -6,13 +6,14 @@
 import { sign } from "node:crypto";
 import { encodeBase64Url, encodeUtf8 } from "@attestry/core";
 import { answerHeaders, answerToBeSigned, certifyAnswerKey, signedRoutes } from "@attestry/core/answers";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import { generatePrivateKey, publicKeyOf } from "@attestry/platform/internal/keys";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import type { Notary } from "../notary.ts";
 
 /** The lifetime of a key that signs responses. */
-const keyTtlSeconds = 86_400;
+const keyTtlSeconds = secondsPerDay;
 /** Its age when it is replaced: long before it expires, so that responses stay signed while a key vault is down. */
 const renewAfterSeconds = 3600;
 /** The delay after a failed replacement. */

@@ -23,6 +23,7 @@ import {
 } from "@attestry/core";
 import { readBodyUpTo } from "@attestry/core/internal/body";
 import { describeConnectionFailure, describeTlsError } from "@attestry/core/internal/tls-error";
+import { msPerDay } from "@attestry/core/internal/units";
 import { isSameKey } from "../../log/cosigned-notes.ts";
 import type { CurrentHead } from "../../log/store/log-store.ts";
 
@@ -195,7 +196,7 @@ async function fetchFromWitness(address: WitnessAddress, path: string, options: 
 }
 
 /** A mistaken header must not end all requests for good. */
-const maxRetryAfterMs = 7 * 86_400_000;
+const maxRetryAfterMs = 7 * msPerDay;
 
 /** The header is a number of seconds, or a date (RFC 9110 §10.2.3). Anything else gives 0. */
 function parseRetryAfter(text: string): number {

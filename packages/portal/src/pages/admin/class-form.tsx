@@ -1,5 +1,6 @@
 /** Adds a record class, or changes its retention. */
 import { isOfForm, type RecordClass, recordClassName } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
@@ -15,7 +16,6 @@ export interface ClassFormProps {
 
 type RetentionKind = keyof AdminWords["vault"]["keeps"];
 
-const secondsPerDay = 86_400;
 const maxDays = 1_000_000;
 /** The value of the option for adding a new class. No existing class can have this name. */
 const newClassOption = "";

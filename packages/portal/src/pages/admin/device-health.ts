@@ -1,5 +1,6 @@
 /** A recorder's state in the list, and the problems that need attention. */
 import type { DeviceState } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { AdminWords } from "./admin-context.ts";
 
 export interface DeviceProblem {
@@ -14,7 +15,7 @@ export interface DeviceHealth {
 }
 
 /** A recorder in a bus may be in a garage, offline, for some hours. */
-const maxWaitSeconds = 24 * 3600;
+const maxWaitSeconds = secondsPerDay;
 const clockToleranceSeconds = 60;
 const minFreeDiskRatio = 0.05;
 

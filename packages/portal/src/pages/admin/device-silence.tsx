@@ -1,5 +1,6 @@
 /** How long a recorder may be silent before the people on duty are told. */
 import type { DeviceState } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { ActionForm } from "../../parts/action-form.tsx";
@@ -14,9 +15,9 @@ interface DeviceSilenceFormProps {
 
 export const maxSilenceByChoice = {
   alwaysOn: 900,
-  nights: 86_400,
-  weekends: 4 * 86_400,
-  weeks: 30 * 86_400,
+  nights: secondsPerDay,
+  weekends: 4 * secondsPerDay,
+  weeks: 30 * secondsPerDay,
   unlimited: "unlimited",
   default: "default",
 } as const;

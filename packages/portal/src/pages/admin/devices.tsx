@@ -1,7 +1,7 @@
 /** The recorders and their status, those with a problem first; enrolling one, and revoking a lost one. */
 import type { DeviceState } from "@attestry/core/client";
 import { formatUnit, localeOf } from "@attestry/core/internal/format";
-import { formatSize } from "@attestry/core/internal/units";
+import { formatSize, secondsPerDay } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { FailureAlert } from "../../parts/failure-alert.tsx";
 import { StatusBadge } from "../../parts/icons.tsx";
@@ -171,7 +171,7 @@ function Problems({ words, state, problems, messages }: ProblemsProps): VNode {
 }
 
 const units = [
-  ["day", 86_400],
+  ["day", secondsPerDay],
   ["hour", 3600],
   ["minute", 60],
   ["second", 1],

@@ -2,6 +2,7 @@
 
 import type { RecordClass, VaultKeys } from "@attestry/core/client";
 import { formatUnit } from "@attestry/core/internal/format";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Checkbox } from "../../parts/checkbox.tsx";
@@ -66,8 +67,6 @@ function Classes({ context, onChange }: SubsectionProps): VNode {
     </>
   );
 }
-
-const secondsPerDay = 86_400;
 
 /** Formats a retention period: in years if possible, otherwise in days. */
 function useRetentionFormat(words: AdminWords["vault"]): (retention: RecordClass["retention"]) => string {

@@ -1,5 +1,6 @@
 /** The queues as a table, and today's totals as cards. Each is loaded by itself, and one that fails says so. */
 import { formatUnit } from "@attestry/core/internal/format";
+import { msPerDay } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
 import { Card } from "../../parts/card.tsx";
 import { Table } from "../../parts/table.tsx";
@@ -30,7 +31,7 @@ function formatCount(words: Words, { value, problem }: Remote<Tally>): string {
 /** How long something has waited. */
 export function Age({ words, since }: { readonly words: Words; readonly since: string }): VNode {
   const { language } = useShell();
-  const days = Math.floor((Date.now() - Date.parse(since)) / 86_400_000);
+  const days = Math.floor((Date.now() - Date.parse(since)) / msPerDay);
   return <time dateTime={since}>{days < 1 ? words.underADay : formatUnit(days, "day", language)}</time>;
 }
 

@@ -2,6 +2,7 @@
 
 import type { RecordClass, VaultObject } from "@attestry/core/client";
 import { isDisclosureOrder } from "@attestry/core/internal/orders";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { ComponentChildren, VNode } from "preact";
 import { useEffect, useRef, useState } from "preact/hooks";
 import { Icon } from "../../parts/icons.tsx";
@@ -119,7 +120,7 @@ function createClassActions(
 ): VaultAction[] {
   const words = context.words.actions;
   const formatClassLabel = ({ name, retention }: RecordClass): string =>
-    `${name} (${retention === "forever" ? words.keptForever : words.retention(Math.ceil(retention / 86_400))})`;
+    `${name} (${retention === "forever" ? words.keptForever : words.retention(Math.ceil(retention / secondsPerDay))})`;
   const otherClasses = classes.filter(({ name }) =>
     objects.some(({ recordClass, paper }) => !paper && recordClass !== name),
   );

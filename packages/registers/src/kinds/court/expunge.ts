@@ -6,6 +6,7 @@ import { AttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { expungementKind, isExpunged } from "@attestry/core/internal/register";
+import { msPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { RecordName } from "@attestry/vault/internal/papers";
@@ -40,7 +41,7 @@ export interface Expunger {
   close(): Promise<void>;
 }
 
-const sweepIntervalMs = 24 * 3600_000;
+const sweepIntervalMs = msPerDay;
 const pageSize = 500;
 
 /**

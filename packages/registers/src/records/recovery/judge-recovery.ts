@@ -1,4 +1,6 @@
 /** Decides on what ground a version of the rules may follow another without the approval of lost keys. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import {
   describeAmendment,
   type Hash,
@@ -18,9 +20,9 @@ import {
 } from "./recovery-history.ts";
 
 /** How long an announcement is public before it can be carried out. */
-export const noticeSeconds: number = 30 * 86_400;
+export const noticeSeconds: number = 30 * secondsPerDay;
 /** How long it can be carried out after that. */
-const graceSeconds = 30 * 86_400;
+const graceSeconds = 30 * secondsPerDay;
 
 export type RecoveryGround =
   { readonly kind: "holder" | "key" } | { readonly kind: "announcement"; readonly announcement: Announcement };

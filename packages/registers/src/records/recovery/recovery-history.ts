@@ -11,6 +11,7 @@ import {
   recoveryStatementKinds,
 } from "@attestry/core/internal/recovery";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import {
   checkApprovals,
   type Hash,
@@ -199,7 +200,7 @@ function toAnnouncement(
   return { id, time, entryIndex, rules, changes, successors, unreached, acknowledgers, reopenedEntry };
 }
 
-const minServiceSeconds = 90 * 86_400;
+const minServiceSeconds = 90 * secondsPerDay;
 
 /**
  * The members of staff whom the operator cannot have made up for the occasion.

@@ -4,6 +4,7 @@
  */
 import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { compareRules, missingForAmendment, parseRules, type RegisterParty, type Rules } from "@attestry/core/register";
 import { confirmClockHint } from "@attestry/notary/internal/log";
 import type { RestrictedModeWatch } from "@attestry/notary/internal/notary";
@@ -37,7 +38,7 @@ const faultMessages: Readonly<Record<RecoveryFault, string>> = {
 };
 
 /** Time for an officer whose passkey was ended behind their back to notice it, before a second party is asked. */
-const recoveryDelaySeconds = 7 * 86_400;
+const recoveryDelaySeconds = 7 * secondsPerDay;
 
 interface RecoveryNews {
   /** The names under which the new passkeys come into office. */

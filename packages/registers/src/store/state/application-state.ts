@@ -1,5 +1,6 @@
 /** An application as a state machine: its states, the transitions between them, and the reasons for them. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Hash, RefusalReason, Step, WaitReason } from "@attestry/core/register";
 import { digestOf } from "@attestry/notary/internal/collections";
 import type { SealedContent } from "@attestry/platform/internal/keys";
@@ -95,7 +96,7 @@ export function stepHashOf({ bytes }: Pick<RegisterApplication, "bytes">): Hash 
 }
 
 /** Seconds that an unsigned application is stored. */
-export const unsignedTtlSeconds: number = 24 * 3600;
+export const unsignedTtlSeconds: number = secondsPerDay;
 
 /**
  * What the seal of an application covers while no concerned party has signed it. It is not in the log, since anybody can

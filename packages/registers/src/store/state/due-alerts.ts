@@ -3,6 +3,8 @@
  * followed one of its records before the application was lodged. Such an alert is either queued, or sealed by the
  * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { recordsOf } from "@attestry/core/register";
 import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys";
 import { selectRows } from "@attestry/platform/internal/sql";
@@ -13,7 +15,7 @@ import type { RegisterApplication } from "./application-state.ts";
 import { type SubscriptionReader, wholeRegisterTarget } from "./subscriptions.ts";
 
 /** Seconds after an event during which its alerts must exist. The rows of sent alerts are kept twice as long. */
-export const alertCheckWindowSeconds: number = 7 * 24 * 3600;
+export const alertCheckWindowSeconds: number = 7 * secondsPerDay;
 
 type AlertId = Pick<Delivery, "follow" | "news">;
 

@@ -3,6 +3,8 @@
  * memory, and follows the register's news, which every notary of the database writes. It only suggests: each application
  * is checked against the log when it is read.
  */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createKeyedLock } from "@attestry/core/lock";
 import { partiesIn, partiesOf, type RegisterParty, recordsOf } from "@attestry/core/register";
 import type { Incomplete } from "@attestry/notary/internal/map";
@@ -38,7 +40,7 @@ interface RegisterIndex {
  * An index is built again after this time. Otherwise the database's administrator could hide an application until the
  * next start, by removing its rows for a moment.
  */
-const maxAgeSeconds = 24 * 3600;
+const maxAgeSeconds = secondsPerDay;
 /** Building the index again is quicker once the news outnumbers both this limit and the pending applications. */
 const maxNewsCount = 100;
 

@@ -4,6 +4,7 @@
  * record. The counts are this process's own, and are reset when it restarts.
  */
 import { isAttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createRateLimiter, networkOf, type RateLimiter } from "@attestry/platform/internal/http";
 import { isLoopback } from "@attestry/platform/internal/system";
 import { unsignedTtlSeconds } from "./application-state.ts";
@@ -129,7 +130,7 @@ export function createStrangerQuota(now: () => number, limits: StrangerLimits = 
   const unlistedApplications = new Map<string, CountedApplication>();
   const keyOf = ({ register, number }: UnlistedApplication): string => `${register}/${number}`;
   const createDailyLimiter = (bytes: number): RateLimiter =>
-    createRateLimiter({ perSecond: bytes / 86_400, burst: bytes }, () => now() * 1000);
+    createRateLimiter({ perSecond: bytes / secondsPerDay, burst: bytes }, () => now() * 1000);
   const registerLimiter = createDailyLimiter(limits.dailyListedBytes);
   const networkLimiter = createDailyLimiter(limits.dailyListedBytesPerNetwork);
   const subscriptionLimiter = createDailyLimiter(limits.dailyListedBytes);

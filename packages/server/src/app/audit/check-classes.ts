@@ -1,6 +1,7 @@
 /** Audits the retention periods: the record classes of `vault.json` against the actions in the log. */
 
 import type { AuditValue } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { ExpectedClass } from "@attestry/notary/internal/access";
 import type { AuditFinding } from "@attestry/notary/internal/audit";
 import { defaultRecordClasses, type RecordClasses, type Retention } from "@attestry/vault/internal/vault";
@@ -47,11 +48,11 @@ export function checkClasses(
 
 function formatRetention(retention: Retention): string {
   if (retention === "forever") return "forever";
-  const days = retention / 86_400;
+  const days = retention / secondsPerDay;
   return days === 1 ? "1 day" : `${days} days`;
 }
 
 function toDays(retention: Retention | undefined): AuditValue {
   if (retention === undefined) return { status: "none" };
-  return { status: "shown", text: retention === "forever" ? "∞" : String(retention / 86_400) };
+  return { status: "shown", text: retention === "forever" ? "∞" : String(retention / secondsPerDay) };
 }

@@ -5,6 +5,7 @@
 import { readFile, rm } from "node:fs/promises";
 import { deserialize, serialize } from "node:v8";
 import { fallbackIf, isMissing } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import type { ActionLog, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
 import { replacePrivateFile } from "@attestry/platform/internal/system";
@@ -27,7 +28,7 @@ export interface UnfinishedAudits {
 /** Change it whenever a bookmark changes its form. */
 const format = "audit bookmarks 2";
 /** Seconds after which an audit begins again: what it has checked would be too old to report. */
-const maxAgeSeconds = 7 * 86_400;
+const maxAgeSeconds = 7 * secondsPerDay;
 
 export function createUnfinishedAudits(
   path: string,

@@ -1,11 +1,12 @@
 /** Runs one of the notary's own backups, or one trial of a restore, in the process that `process.ts` describes. */
 import { fork } from "node:child_process";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { lowerPriority } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
 import type { BackupMessage, BackupTask, BackupTaskResult } from "./process.ts";
 
 /** The time after which a job that hangs, as on a lost share, counts as failed. */
-const jobTimeoutSeconds = 86_400;
+const jobTimeoutSeconds = secondsPerDay;
 
 export interface ChildProcessDeps {
   /** Ends the process, which is harmless. */

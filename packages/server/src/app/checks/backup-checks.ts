@@ -1,4 +1,6 @@
 /** The checks of a data folder's backup. They never read the backup itself, since its share may hang. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
 import {
   type BackupState,
@@ -15,7 +17,7 @@ import { type IncrementState, maxLagSeconds } from "../backup/increments/increme
 import { isNewLocation, readLocationHealth } from "../backup/known-snapshots.ts";
 import { readOmissions } from "../backup/omissions.ts";
 import { findLockWarning } from "./codes/backup-lock-codes.ts";
-import { daySeconds, secondsOf } from "./expiry.ts";
+import { secondsOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface BackupSubject {
@@ -93,7 +95,7 @@ export const backupChecks: Checks<BackupSubject> = {
     if (trial === undefined) return { code: "restore-untried" };
     const { time, problem } = trial;
     if (problem !== undefined) return { code: "restore-failed", time, problem };
-    return { code: now - secondsOf(time) > 366 * daySeconds ? "restore-old" : "restore-tried", time };
+    return { code: now - secondsOf(time) > 366 * secondsPerDay ? "restore-old" : "restore-tried", time };
   },
 };
 
@@ -115,7 +117,7 @@ function isFirstSnapshotPending({ now, running }: BackupSubject): boolean {
 function isOld({ folder: { folder }, now, running }: BackupSubject, snapshotTime: number): boolean {
   const intervalSeconds =
     running?.backupPlan?.intervalSeconds ?? (Number(loadSettings(folder)?.readValue("backupEvery")) || 0) * 3600;
-  return now - snapshotTime > Math.max(daySeconds, intervalSeconds) + 7200;
+  return now - snapshotTime > Math.max(secondsPerDay, intervalSeconds) + 7200;
 }
 
 interface StartOptions {

@@ -1,4 +1,6 @@
 /** Whether the people on duty can be reached. Only what a receiver has lately accepted counts, not the settings. */
+
+import { secondsPerDay } from "@attestry/core/internal/units";
 import {
   channelsOf,
   type DeliveryRecord,
@@ -7,11 +9,13 @@ import {
   type NoticeConfig,
 } from "@attestry/notary/internal/notices";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import { daySeconds } from "./expiry.ts";
 import type { CheckResult } from "./finding.ts";
 
 /** The notary tries its mail server every hour. A webhook cannot be tried without a message. */
-const maxSilenceSeconds: Readonly<Record<NoticeChannel, number>> = { mail: 2 * daySeconds, webhook: 90 * daySeconds };
+const maxSilenceSeconds: Readonly<Record<NoticeChannel, number>> = {
+  mail: 2 * secondsPerDay,
+  webhook: 90 * secondsPerDay,
+};
 
 /** @param now seconds of Unix time */
 export function checkDelivery(config: NoticeConfig, record: DeliveryRecord, now: number): CheckResult {

@@ -4,10 +4,10 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createAccessClient, createNotaryClient, type NotaryStatus } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
 import { startMailServer } from "../../../../notary/test-kit/mail.ts";
 import { now, startTestServer, temporaryFolder } from "../../../test-kit/notary.ts";
-import { daySeconds } from "./expiry.ts";
 import { definitionByCode, runChecks } from "./finding.ts";
 import { statusChecks } from "./status-checks.ts";
 
@@ -19,7 +19,11 @@ test("each warning and failure has advice", () => {
 test("the certificates that are served and the client secrets are on the list, with their ends", async (t) => {
   const [data, start] = [temporaryFolder(t), now()];
   const certify = (fromDay: number, toDay: number) =>
-    issue({ subject: "CN=localhost", notBefore: start + fromDay * daySeconds, notAfter: start + toDay * daySeconds });
+    issue({
+      subject: "CN=localhost",
+      notBefore: start + fromDay * secondsPerDay,
+      notAfter: start + toDay * secondsPerDay,
+    });
   const toTls = ({ der, keys }: Awaited<ReturnType<typeof issue>>) => ({
     cert: pem(der),
     key: String(KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" })),

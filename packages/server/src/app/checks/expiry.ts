@@ -1,14 +1,13 @@
 /** Findings on what expires. All times are seconds of Unix time. */
 import { X509Certificate } from "node:crypto";
 import { parsePemCertificates } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { ExpiringThing } from "./codes/expiry-codes.ts";
 import type { CheckResult } from "./finding.ts";
 
-export const daySeconds = 86_400;
-
 /** A month leaves time to buy a certificate, or to ask another department for a secret. */
-export const warningSeconds: number = 30 * daySeconds;
+export const warningSeconds: number = 30 * secondsPerDay;
 
 export function checkExpiry(
   thing: ExpiringThing,
@@ -43,7 +42,7 @@ export function checkLapse(
   now: number,
   leadSeconds: number,
 ): CheckResult[] {
-  if (expiresAt - now >= leadSeconds || now - expiresAt > 7 * daySeconds) return [];
+  if (expiresAt - now >= leadSeconds || now - expiresAt > 7 * secondsPerDay) return [];
   return [{ code: expiresAt > now ? `${thing}-expiring` : `${thing}-lapsed`, about, deadline: toIsoTime(expiresAt) }];
 }
 

@@ -3,6 +3,7 @@
 import fs from "node:fs";
 import { basename, join } from "node:path";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { exposureOf } from "@attestry/files";
 import { readSignInConfig } from "@attestry/notary/internal/access-store";
 import { type DeliveryRecord, readDeliveryRecord, readNoticeConfig } from "@attestry/notary/internal/notices";
@@ -15,7 +16,7 @@ import { findSealProblem, readAgency } from "../agency.ts";
 import { readAuditReport } from "../audit/audit-report.ts";
 import { type BackupSubject, backupChecks } from "./backup-checks.ts";
 import { checkDelivery } from "./check-delivery.ts";
-import { checkExpiry, daySeconds, earliestExpiryOf, secondsOf } from "./expiry.ts";
+import { checkExpiry, earliestExpiryOf, secondsOf } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface FolderSubject extends BackupSubject {
@@ -101,7 +102,7 @@ export const folderChecks: Checks<FolderSubject> = {
     const { findings: count, problem, endedAt: time } = report;
     if (count > 0) return { code: "audit-failed", count, time };
     if (problem !== undefined) return { code: "audit-stopped", problem: problem.message, time };
-    const maxAgeSeconds = Math.max(daySeconds, running?.auditIntervalSeconds ?? 0) + daySeconds;
+    const maxAgeSeconds = Math.max(secondsPerDay, running?.auditIntervalSeconds ?? 0) + secondsPerDay;
     return { code: now - secondsOf(time) > maxAgeSeconds ? "audit-old" : "audit-passed", time };
   },
 

@@ -3,9 +3,9 @@
  * is over. It does no I/O.
  */
 import { type Schema, v } from "@attestry/core/internal/schema";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { CodeDefinition } from "@attestry/notary/internal/feature";
 import type { Notice } from "@attestry/notary/internal/notices";
-import { daySeconds } from "./expiry.ts";
 import { type CheckItem, definitionByCode } from "./finding.ts";
 import { type HeldNotice, releaseNotices } from "./gather-notices.ts";
 
@@ -59,7 +59,7 @@ const defaultRuns = 2;
 const aftermathRuns = 13;
 const reminderDaysBeforeDeadline = [14, 7, 3, 1];
 /** A notary that stays away for this long was removed. */
-const forgetHostSeconds = 30 * daySeconds;
+const forgetHostSeconds = 30 * secondsPerDay;
 
 const keyOf = ({ check, about, host }: PlacedItem | ToldFinding): string => JSON.stringify([check, about, host]);
 const lineOf = ({ host, message }: PlacedItem | ToldFinding): string => (host ? `On ${host}: ${message}` : message);
@@ -140,10 +140,12 @@ function isUndecided({ about, code, count }: ToldFinding, siblings: readonly Che
 
 function isReminderDue({ result, code, deadline }: CheckItem, toldAt: number, now: number): boolean {
   if (result === "fail" || (result === "warn" && definitionByCode[code].failsStatusCheck))
-    return now - toldAt >= daySeconds;
+    return now - toldAt >= secondsPerDay;
   if (result !== "warn" || definitionByCode[code].subject === undefined) return false;
-  const reminderTimes = reminderDaysBeforeDeadline.map((days) => Date.parse(deadline ?? "") / 1000 - days * daySeconds);
-  return now - toldAt >= 30 * daySeconds || reminderTimes.some((time) => toldAt < time && time <= now);
+  const reminderTimes = reminderDaysBeforeDeadline.map(
+    (days) => Date.parse(deadline ?? "") / 1000 - days * secondsPerDay,
+  );
+  return now - toldAt >= 30 * secondsPerDay || reminderTimes.some((time) => toldAt < time && time <= now);
 }
 
 function createNotice(item: PlacedItem): Notice {

@@ -1,16 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { AttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { issue } from "../../../../core/test-kit/certificates.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { daySeconds } from "./expiry.ts";
 import { type Checks, runChecks } from "./finding.ts";
 import { checkSpace } from "./folder-checks.ts";
 import { officeChecks } from "./office-checks.ts";
 import { processChecks } from "./process-checks.ts";
 
 const now = Date.UTC(2030, 0, 1) / 1000;
-const inDays = (days: number): number => now + days * daySeconds;
+const inDays = (days: number): number => now + days * secondsPerDay;
 
 /** The codes that one check finds, each with what it is about. */
 async function find<Subject>(checks: Checks<Subject>, name: string, subject: object): Promise<string[]> {

@@ -1,12 +1,13 @@
 /** The checks of what only the notary's own process knows: the certificates that it uses, its clock, its backups' disk. */
 import { isAttestryError } from "@attestry/core";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { LedgerConfig } from "@attestry/notary/internal/anchoring";
 import type { Notary } from "@attestry/notary/internal/notary";
 import { findLostEntries } from "@attestry/notary/internal/routes";
 import type { LocationAnswer } from "../backup/writer/process.ts";
 import type { PdfSigning } from "../pdf-signing.ts";
 import { checkTls, type TlsSubject } from "./check-tls.ts";
-import { checkExpiry, daySeconds, earliestExpiryOf, expiryOf } from "./expiry.ts";
+import { checkExpiry, earliestExpiryOf, expiryOf } from "./expiry.ts";
 import type { Checks } from "./finding.ts";
 import { checkSpace } from "./folder-checks.ts";
 
@@ -70,7 +71,7 @@ export const processChecks: Checks<ProcessSubject> = {
   },
 
   date({ notary }) {
-    const count = Math.round(notary.unconfirmedSeconds() / daySeconds);
+    const count = Math.round(notary.unconfirmedSeconds() / secondsPerDay);
     return count > 0 ? { code: "date-unconfirmed", count } : [];
   },
 

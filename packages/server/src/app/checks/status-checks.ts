@@ -1,7 +1,7 @@
 /** The checks that need only the notary's public status, so that the doctor can make them from anywhere. */
 import type { NotaryStatus } from "@attestry/core/client";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { describeSource } from "@attestry/notary/internal/anchoring";
-import { daySeconds } from "./expiry.ts";
 import type { CheckResult, Checks } from "./finding.ts";
 
 export interface StatusSubject {
@@ -38,7 +38,7 @@ export const statusChecks: Checks<StatusSubject> = {
         };
       if (lastSize === 0) return { code: "witness-waiting", about };
       // A witness is asked only when the log grows, as it does with each audit.
-      if (time !== undefined && now - Date.parse(time) / 1000 > 2 * daySeconds)
+      if (time !== undefined && now - Date.parse(time) / 1000 > 2 * secondsPerDay)
         return { code: "witness-idle", about, time };
       return { code: "witness-cosigns", about, count: lastSize };
     });

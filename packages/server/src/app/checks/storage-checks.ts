@@ -2,6 +2,7 @@
 
 import { isAttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { redactOneFrame } from "@attestry/evidence/internal/redact-one-frame";
 import { openIssuerStore } from "@attestry/notary/internal/log-store";
 import type { DataFolder } from "@attestry/platform/internal/data-folder";
@@ -19,7 +20,7 @@ import {
   readVaultConfig,
 } from "@attestry/vault/internal/vault";
 import { openAccessStore } from "../upgrade/legacy-files.ts";
-import { checkLapse, daySeconds, expiryOf, warningSeconds } from "./expiry.ts";
+import { checkLapse, expiryOf, warningSeconds } from "./expiry.ts";
 import type { Checks } from "./finding.ts";
 
 export interface StorageSubject {
@@ -76,7 +77,7 @@ export const storageChecks: Checks<StorageSubject> = {
     const credentials = await store.listCredentials().finally(store.close);
     const findings = credentials.flatMap(({ name: about, revokedAt, expiresAt }) =>
       revokedAt === undefined && expiresAt !== undefined
-        ? checkLapse("token", { about, expiresAt }, now, 14 * daySeconds)
+        ? checkLapse("token", { about, expiresAt }, now, 14 * secondsPerDay)
         : [],
     );
     return findings.length > 0 ? findings : { code: "tokens-valid" };

@@ -14,6 +14,7 @@ import { type TestContext, test } from "node:test";
 import { encodeHex, encodeUtf8, sha256, verify } from "@attestry/core";
 import { createAccessClient } from "@attestry/core/client";
 import { poll } from "@attestry/core/internal/every";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { issue, pem } from "../../../../core/test-kit/certificates.ts";
 import { readOutbox } from "../../../../notary/src/access/notices/notice-outbox.ts";
 import { localPrincipal } from "../../../../notary/src/access/roles.ts";
@@ -28,7 +29,6 @@ import { auditData } from "../audit/audit-data.ts";
 import { backUp } from "../backup/backup.ts";
 import { restore } from "../backup/restore.ts";
 import { replaceLogKeys } from "../keys/replace-log-keys.ts";
-import { daySeconds } from "./expiry.ts";
 
 const intervalSeconds = 300;
 const over = "a warning is resolved";
@@ -66,7 +66,7 @@ async function openOffice(t: TestContext) {
       office.server = await startTestServer(t, options);
     },
     async renewCertificate(): Promise<void> {
-      office.certificateEnd = now() + 398 * daySeconds;
+      office.certificateEnd = now() + 398 * secondsPerDay;
       const { der, keys } = await issue({ subject: "CN=localhost", notBefore: now(), notAfter: office.certificateEnd });
       const key = KeyObject.from(keys.privateKey).export({ type: "pkcs8", format: "pem" });
       proxy.setSecureContext({ cert: pem(der), key });
@@ -101,19 +101,19 @@ async function openOffice(t: TestContext) {
       const told = [];
       while (now() < time) {
         const subjects = [
-          ...(await office.pass(daySeconds - intervalSeconds)),
+          ...(await office.pass(secondsPerDay - intervalSeconds)),
           ...(await office.pass(intervalSeconds)),
         ];
-        told.push(...subjects.map((subject) => `${Math.ceil((time - now()) / daySeconds)}: ${subject}`));
+        told.push(...subjects.map((subject) => `${Math.ceil((time - now()) / secondsPerDay)}: ${subject}`));
       }
       return told;
     },
     /** Lives until that time, does the chores in time, and is told nothing. */
     async liveUntil(time: number): Promise<void> {
       while (now() < time) {
-        if (office.certificateEnd - now() < 70 * daySeconds) await office.renewCertificate();
+        if (office.certificateEnd - now() < 70 * secondsPerDay) await office.renewCertificate();
         await saveRestoreTrialResult(data, { time: toIsoTime(now()) });
-        const seconds = Math.min(30 * daySeconds, time - now());
+        const seconds = Math.min(30 * secondsPerDay, time - now());
         assert.deepEqual([...(await office.pass(seconds)), ...(await office.pass(0))], [], toIsoTime(now()));
         await office.server.batch([await office.server.issuer.statement()]);
       }
@@ -125,7 +125,7 @@ async function openOffice(t: TestContext) {
 test("an office lives ten years", async (t) => {
   const office = await openOffice(t);
   const { smtp, data, disk, expect, liveUntil, countDown } = office;
-  const year = (count: number): number => office.openedAt + Math.round(count * 365.25) * daySeconds;
+  const year = (count: number): number => office.openedAt + Math.round(count * 365.25) * secondsPerDay;
   const access = () => createAccessClient({ url: office.server.url, token: office.server.token });
   async function hire(name: string, role: string) {
     const [{ people }, keys] = [office.server.access, createPerson()];
@@ -158,8 +158,8 @@ test("an office lives ten years", async (t) => {
 
   await t.test("year 2: nobody renews the certificate", async () => {
     await liveUntil(year(1.2));
-    await liveUntil(office.certificateEnd - 71 * daySeconds);
-    await office.pass(39 * daySeconds);
+    await liveUntil(office.certificateEnd - 71 * secondsPerDay);
+    await office.pass(39 * secondsPerDay);
     assert.deepEqual(await countDown(office.certificateEnd), countdownOf("the TLS certificate", 29, 14, 7, 3, 1));
     await expect("the TLS certificate has expired");
     await office.renewCertificate();
@@ -179,7 +179,7 @@ test("an office lives ten years", async (t) => {
   await t.test("year 4: a program's token runs out", async () => {
     const end = year(3.8);
     const { id } = await access().addToken({ name: "scanner", roles: ["reader"], expiresAt: new Date(end * 1000) });
-    await liveUntil(end - 16 * daySeconds);
+    await liveUntil(end - 16 * secondsPerDay);
     assert.deepEqual(await countDown(end), countdownOf("a token", 13, 7, 3, 1));
     await expect("a token has expired");
     await access().revokeToken(id);
@@ -202,7 +202,7 @@ test("an office lives ten years", async (t) => {
     [disk.bavail, office.isBackingUp] = [10, false];
     await saveBackupFailure(data, { time: toIsoTime(now()), message: "No space is left." });
     await expect("a disk is full", "the backup failed");
-    assert.deepEqual((await office.pass(daySeconds)).sort(), ["a disk is full", "the backup failed"]);
+    assert.deepEqual((await office.pass(secondsPerDay)).sort(), ["a disk is full", "the backup failed"]);
     [disk.bavail, office.isBackingUp] = [5000, true];
     await expect(over);
   });
@@ -230,8 +230,8 @@ test("an office lives ten years", async (t) => {
   await t.test("year 8: nobody tries a restore", async () => {
     await liveUntil(year(7));
     await office.renewCertificate();
-    await saveRestoreTrialResult(data, { time: toIsoTime(now() - 10 * daySeconds) });
-    assert.deepEqual(await office.pass(357 * daySeconds), []);
+    await saveRestoreTrialResult(data, { time: toIsoTime(now() - 10 * secondsPerDay) });
+    assert.deepEqual(await office.pass(357 * secondsPerDay), []);
     await expect("a trial restore is due");
     await saveRestoreTrialResult(data, { time: toIsoTime(now()) });
     await expect(over);

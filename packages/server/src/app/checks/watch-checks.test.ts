@@ -4,11 +4,12 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { Registry } from "prom-client";
 import { createTestGate } from "../../../../notary/test-kit/task-gate.ts";
 import { toIsoTime } from "../../../../platform/src/system/iso-time.ts";
 import { temporaryFolder } from "../../../test-kit/notary.ts";
-import { checkExpiry, daySeconds } from "./expiry.ts";
+import { checkExpiry } from "./expiry.ts";
 import { type CheckResult, toCheckItem } from "./finding.ts";
 import { type CheckWatchDeps, watchChecks } from "./watch-checks.ts";
 
@@ -76,12 +77,12 @@ test("an overdue anchor is over when a newer one is final, not when a restart be
 
 test("a deadline is told again as it nears, and a failure daily; what is not set up only once", async (t) => {
   const { clock, start, told } = createOffice(t);
-  const expiresAt = clock.now + 40 * daySeconds;
+  const expiresAt = clock.now + 40 * secondsPerDay;
   const findings: Record<string, CheckResult> = { witnesses: { code: "witness-missing" } };
   const watch = start(findings);
   assert.equal((await told(2, watch)).length, 1);
   const daysLeft = [];
-  for (let left = 40; left >= -2; left--, clock.now += daySeconds) {
+  for (let left = 40; left >= -2; left--, clock.now += secondsPerDay) {
     findings["pdf"] = checkExpiry("pdf", expiresAt, clock.now);
     for (const line of await told(2, watch))
       if (line.includes(toIsoTime(expiresAt).slice(0, 10))) daysLeft.push(left);

@@ -1,6 +1,7 @@
 /** The route behind `attestry export`, which hands out all records and stored files page by page. */
 
 import { AttestryError } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
 import type { Feature } from "@attestry/notary/internal/feature";
 import { forbidCaching, noExtraProperties } from "@attestry/platform/internal/http";
@@ -14,7 +15,7 @@ import { encodeCursor, parseCursor } from "./export-cursor.ts";
 import { beginExport, continueExport, countErasures, type ExportDeps } from "./read-export.ts";
 
 /** An export that has paused begins again if it is older than this, so that a folder never mixes distant days. */
-const maxResumedAgeMs = 7 * 24 * 3_600_000;
+const maxResumedAgeMs = 7 * msPerDay;
 
 const exportBody = Type.Object(
   {

@@ -1,6 +1,7 @@
 /** Keeps in touch with the partners: waits for their first cosignature, reads their logs, and tells them of an end. */
 import { emptyRoot, isAttestryError, parseVerifierKey } from "@attestry/core";
 import { fallbackIf } from "@attestry/core/internal/fallback";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { Notary, WitnessOption } from "@attestry/notary/internal/notary";
 import { leaderDuty } from "@attestry/notary/internal/peers";
 import {
@@ -76,7 +77,7 @@ export interface PartnerWatchDeps {
 }
 
 /** For this long an end is repeated to the partner, and shown to the people on duty. */
-export const endNoticeSeconds: number = 7 * 86_400;
+export const endNoticeSeconds: number = 7 * secondsPerDay;
 const requestTimeoutMs = 20_000;
 /** A partner whose log has grown asks at once, so one that has not asked for this long has stopped asking. */
 const maxUnaskedSeconds = 600;

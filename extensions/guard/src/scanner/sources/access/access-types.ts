@@ -1,4 +1,5 @@
 /** The types of Access, and the text of their values. */
+import { msPerDay } from "@attestry/core/internal/units";
 
 export interface AccessType {
   readonly name: string;
@@ -12,7 +13,6 @@ export interface AccessType {
 const doubleType = 7;
 const binaryType = 9;
 const bigIntegerType = 19;
-const dayMs = 86_400_000;
 const formatHex = (bytes: Buffer): string => `\\x${bytes.toString("hex")}`;
 const formatTime = (time: number): string => new Date(time).toISOString().replace("T", " ").slice(0, -1);
 
@@ -24,7 +24,7 @@ function formatCurrency(value: bigint): string {
 
 /** Days since 30 December 1899. Before that day, too, the fraction counts forward from midnight. */
 function formatDateTime(days: number): string {
-  const time = Date.UTC(1899, 11, 30) + Math.trunc(days) * dayMs + Math.round(Math.abs(days % 1) * dayMs);
+  const time = Date.UTC(1899, 11, 30) + Math.trunc(days) * msPerDay + Math.round(Math.abs(days % 1) * msPerDay);
   return Math.abs(time) <= 8e15 ? formatTime(time).replace(/\.000$/, "") : String(days);
 }
 
@@ -32,7 +32,7 @@ function formatDateTime(days: number): string {
 function formatExtendedDateTime(bytes: Buffer): string {
   const [, days, seconds, fraction] = /^0{12}(\d{7}):0{7}(\d{5})(\d{7}):/.exec(bytes.toString("latin1")) ?? [];
   if (fraction === undefined) return formatHex(bytes);
-  const time = Date.parse("0001-01-01T00:00Z") + Number(days) * dayMs + Number(seconds) * 1000;
+  const time = Date.parse("0001-01-01T00:00Z") + Number(days) * msPerDay + Number(seconds) * 1000;
   return `${formatTime(time).slice(0, -3)}${fraction}`;
 }
 

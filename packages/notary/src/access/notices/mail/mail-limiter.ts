@@ -3,6 +3,7 @@
  * connection, which makes the three that Microsoft 365 allows.
  */
 import { AttestryError } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { createLock } from "@attestry/core/lock";
 import type { MailLimits } from "./mail-config.ts";
 
@@ -19,7 +20,6 @@ const shares = { direct: 0.9, public: 0.7 } as const;
 /** Less than the time for which an alert is reserved, after which it would be sent twice. */
 const maxWaitMs = 15_000;
 const minuteMs = 60_000;
-const dayMs = 86_400_000;
 
 export function createMailLimiter(nowMs: () => number = () => performance.now()): MailLimiter {
   const locks = { operators: createLock(), direct: createLock(), public: createLock() };
@@ -29,7 +29,7 @@ export function createMailLimiter(nowMs: () => number = () => performance.now())
   function hasRoom({ perMinute, perDay }: MailLimits, share: number): boolean {
     const isBelow = (limit: number, windowMs: number): boolean =>
       (startTimes.at(-Math.max(1, Math.floor(limit * share))) ?? Number.NEGATIVE_INFINITY) <= nowMs() - windowMs;
-    return isBelow(perMinute, minuteMs) && isBelow(perDay, dayMs);
+    return isBelow(perMinute, minuteMs) && isBelow(perDay, msPerDay);
   }
 
   return {
@@ -42,7 +42,7 @@ export function createMailLimiter(nowMs: () => number = () => performance.now())
             "PUSHBACK",
             "The mail server is not accepting more email right now. Try again later.",
           );
-        startTimes = [...startTimes.filter((time) => time > startedAt - dayMs), startedAt];
+        startTimes = [...startTimes.filter((time) => time > startedAt - msPerDay), startedAt];
         try {
           return await send();
         } catch (error) {

@@ -3,12 +3,13 @@
  * until the address is confirmed. The address is not kept here either.
  */
 
+import { msPerDay } from "@attestry/core/internal/units";
 import { readStored, writeStored } from "../../../storage.ts";
 import { passSigners } from "../pass.ts";
 
 const storageKey = "attestry.unconfirmed";
 /** Milliseconds for which the link in the mail is valid. */
-const linkTtlMs = 24 * 3_600_000;
+const linkTtlMs = msPerDay;
 
 /** Whether the signer of the current pass has asked here, so recently that the link still works. */
 export function awaitsConfirmation(): boolean {

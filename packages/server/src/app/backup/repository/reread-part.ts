@@ -1,5 +1,6 @@
 /** Which of a backup's earlier files a snapshot reads again, to find and replace those that have decayed. */
 import { crc32 } from "node:zlib";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import type { BackupRepository } from "./repository.ts";
 
 export interface RereadOptions {
@@ -9,7 +10,7 @@ export interface RereadOptions {
   readonly intervalSeconds?: number | undefined;
 }
 
-const weekSeconds = 7 * 86_400;
+const weekSeconds = 7 * secondsPerDay;
 
 /** Each file has its turn once a week, or in every seventh snapshot if those are rarer than daily. */
 export function chooseRereadFiles(

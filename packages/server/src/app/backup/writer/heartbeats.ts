@@ -5,6 +5,7 @@
  */
 import { hash } from "node:crypto";
 import { encodeUtf8 } from "@attestry/core";
+import { msPerDay } from "@attestry/core/internal/units";
 import { discardCiphertext } from "@attestry/vault/internal/objects";
 import type { BackupStore } from "../repository/backup-store.ts";
 import { listIncrementNumbers } from "../repository/increment.ts";
@@ -76,7 +77,7 @@ export interface HeartbeatWriter {
   write(term: number, isStopped: boolean): Promise<number>;
 }
 
-const pruneIntervalMs = 86_400_000;
+const pruneIntervalMs = msPerDay;
 /** Pruning must not hold up the next heartbeat. */
 const maxRemovals = 10;
 
