@@ -42,7 +42,7 @@ export function createDisposal(deps: DisposalDeps): Disposal {
     const object = await custody.withExhibit(id, notaryActor, async (exhibit, target) => {
       const { order, notBefore = 0 } = disposalApprovalOf(target) ?? {};
       if (order === undefined || !isUnerased(target)) return;
-      if (exhibit.isPaper) return; // the upgrade cancels an earlier version's approval, with a notice
+      if (exhibit.isPaper) return; // the upgrade cancels an approval for a paper, with a notice
       const { holds, cases, mainObject } = exhibit;
       const wasLengthened = mainObject.retainUntil > notBefore;
       const isProtected = holds.length > 0 || cases.some(({ isOpen }) => isOpen) || wasLengthened;
