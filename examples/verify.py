@@ -1303,6 +1303,7 @@ class Report:
     capacity: str | None = None  # if the notary signed
     seals: list[Report] = field(default_factory=list)  # of a PDF: its other seals
     documents: dict[str, Report] = field(default_factory=dict)  # of an archive, by their paths
+    attachments: list[Report] = field(default_factory=list)  # of an archive that has a proof of its own
     skipped: dict[str, str] = field(default_factory=dict)  # of an archive: the code of each other member
     cannot_tell: str | None = None
     standing: dict[str, str] = field(default_factory=lambda: unknown("unproven"))  # `main` decides it
@@ -1390,6 +1391,8 @@ def standing_of(report: Report, trust: Trust, now: int) -> dict[str, str]:
             return source
     if force:
         return unknown("pending")
+    if any(standing_of(attachment, trust, now)["state"] == "ended" for attachment in report.attachments):
+        return unknown("attachment")
     if report.current_as_of is None:
         return unknown("row" if report.is_row else "not_asked")
     if now - report.current_as_of > (86400 if trust.max_status_age is None else trust.max_status_age):
@@ -1407,7 +1410,7 @@ def exit_code_of(report: Report) -> int:
         return 1 if 1 in codes else max(codes)
     if report.verdict not in ("verified", "incomplete") or report.standing["state"] == "ended":
         return 1
-    return 3 if report.verdict == "incomplete" or report.standing.get("cause") == "pending" else 0
+    return 3 if report.verdict == "incomplete" or report.standing.get("cause") in ("pending", "attachment") else 0
 
 
 def with_sources(report: Report, trust: Trust) -> Report:
@@ -1554,6 +1557,8 @@ def judge_pdf(pdf: bytes, given: bytes | None, trust: Trust, now: int) -> Report
     elif own:
         report = judge_bytes(own.proof, original, trust, now)
         seals.remove(own)
+        if report.proof:
+            report.proof.is_listed = False  # a sealed PDF travels alone, so it needs no manifest
     else:
         report = Report([NO_PROOF])
     if own and own.is_too_new and not (report.proof and report.proof.digest == sha256(pdf)):
@@ -1665,6 +1670,14 @@ def judge(name: str, content: bytes, proof: bytes | None, trust: Trust, now: int
     if beside and beside.proof and beside.proof.content_type == "text/vnd.attestry.manifest":
         raise CannotTell("a folder's manifest")
     return beside or Report([NO_PROOF])
+
+
+def look_inside(report: Report, name: str, content: bytes, trust: Trust, now: int) -> None:
+    """An archive with a proof of its own keeps its verdict, but a document inside it may have ended."""
+    try:
+        report.attachments = list(judge_archive(name, content, trust, now).documents.values())
+    except CannotTell as error:
+        report.checks.append(Check("attachments", UNKNOWN, f"this program does not look into {error}"))
 
 
 def cannot_tell(what: object) -> Report:
@@ -2063,6 +2076,8 @@ def show(name: str, report: Report, as_json: bool) -> None:
         lines.append(f"It is NOT IN FORCE: it is {report.standing['reason']}.")
     elif report.standing.get("cause") == "pending":
         lines.append("It is NOT IN FORCE YET.")
+    elif report.standing.get("cause") == "attachment":
+        lines.append("A document inside it is NOT IN FORCE.")
     elif report.verdict == "verified" and report.standing["state"] == "unknown":
         lines.append("TODAY'S STATUS WAS SKIPPED: this program asks no server, so it may have been revoked or replaced.")
     lines += [f"  {c.result:<11}{c.name:<11}{c.detail}" for c in report.checks]
@@ -2095,6 +2110,8 @@ def main(arguments: list[str]) -> int:
             report = judge_export(Path(options.file), trust, options.now)
         else:
             report = judge(options.file, content, proof, trust, options.now)
+            if proof is not None and options.file.lower().endswith(CONTAINERS):
+                look_inside(report, options.file, content, trust, options.now)
         for each in [report, *report.documents.values()]:
             each.standing = standing_of(each, trust, options.now)
     except OSError as error:

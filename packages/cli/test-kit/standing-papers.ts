@@ -99,7 +99,9 @@ async function addStoredFile(server: VaultServer, add: Add): Promise<void> {
   await vault.append(id, 0, bytes);
   await vault.labelUpload(id, { file: { name: "letter.txt", modifiedAt: "2026-05-03T10:00:00.000Z" } });
   const { entryIndex } = await vault.storeUpload(id, { sha256: encodeHex(sha256(bytes)) });
-  add("file-stored.txt", { bytes, proof: await server.notary.proofFile(entryIndex) }, trueCopy("stored"));
+  const proof = await server.notary.proofFile(entryIndex);
+  add("file-stored.txt", { bytes, proof }, trueCopy("stored"));
+  add("entry-stored-certificate.pdf", await certificateOf(server, proof), { standing: "stored", verdict: "verified" });
 }
 
 async function addInstruments(server: VaultServer, { notarize, withdraw }: Signer, add: Add): Promise<void> {

@@ -1,6 +1,7 @@
 // The promises about verdicts (docs/reference/promises.md), tried on random stories of documents that change hands.
 // standing.full.test.ts adds the registers' documents, the portal, QR pages and the second verifier.
 import assert from "node:assert/strict";
+import { spawnSync } from "node:child_process";
 import { hash } from "node:crypto";
 import { once } from "node:events";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
@@ -268,11 +269,28 @@ test("a revocation reaches an archive's entry and a certificate, and no one vouc
   await checkPromises(world);
 });
 
+const noPython = spawnSync("python3", ["--version"]).status !== 0 && "needs Python 3";
+
+test("the second verifier sees the ending that a certificate prints, also inside an archive", {
+  skip: noPython,
+}, async () => {
+  const world = await startStory();
+  await downloadCertificate(world, { choice: 0 });
+  await end(world, { choice: 0, isReplaced: false });
+  await downloadCertificate(world, { choice: 0 });
+  for (const choice of [1, 0]) await pack(world, { choice, extension: "zip", isWrapper: true });
+
+  const program = join(import.meta.dirname, "../../../../examples/verify.py");
+  const verify = ({ path }: Document) =>
+    spawnSync("python3", [program, path, "--trust", join(home, "trust.json")]).status;
+  assert.deepEqual(world.documents.slice(1).map(verify), [0, 1, 0, 3]);
+});
+
 test("an ending that a certificate prints counts offline, also inside an archive, and a folder must be whole", async () => {
   const world = await startStory();
   await end(world, { choice: 0, isReplaced: false });
   await downloadCertificate(world, { choice: 0 });
-  await pack(world, { choice: 1, extension: "zip", isWrapper: true });
+  await pack(world, { choice: 0, extension: "zip", isWrapper: true });
   await sendFolder(world, { removed: ["2.txt"] });
   await checkPromises(world);
 });

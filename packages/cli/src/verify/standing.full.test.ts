@@ -12,6 +12,7 @@ import type { Standing } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { scan } from "../../../notary/test-kit/scan.ts";
+import { words as entryWords } from "../../../portal/src/words/en/entry.ts";
 import { verdicts } from "../../../portal/src/words/en/verdicts.ts";
 import { builtPortal, look } from "../../../portal/test-kit/browser.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
@@ -49,11 +50,12 @@ async function readBanner(page: Page): Promise<StandingWord> {
   const title = await banner.locator("h2").innerText();
   if (/verdict--(good|fair)/.test((await banner.getAttribute("class")) ?? "")) return "in_force";
   const text = await banner.innerText();
-  const { disputed, pending, stored } = verdicts.standing;
+  const { disputed, pending, stored, outdated } = verdicts.standing;
+  if (title === outdated.title) return "replaced";
   const headlines = Object.entries({ ...verdicts.standing.ended, disputed, pending, stored });
   const [word] = headlines.find(([, headline]) => headline.title === title && text.includes(headline.sentence)) ?? [];
   // The page behind a certificate's code has no file to compare, so it is not green even if the entry is in force.
-  const isRegistered = title === verdicts.outcomes.registered.title;
+  const isRegistered = title === entryWords.inForce.title || title === verdicts.outcomes.registered.title;
   return (word ?? (isRegistered ? "in_force" : "unknown")) as StandingWord;
 }
 

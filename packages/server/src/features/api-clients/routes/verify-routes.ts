@@ -1,8 +1,9 @@
 /** The notary's own verdict, for programs. The caller's credentials count only for the registers. */
 
-import { AttestryError, beginsLikePdf, decodeSavedProof, sha256 } from "@attestry/core";
+import { AttestryError, decodeSavedProof, sha256 } from "@attestry/core";
 import type { Exhibit } from "@attestry/core/client/judge";
-import { contentOf } from "@attestry/core/internal/judge";
+import { contentOf, mayEmbedProof } from "@attestry/core/internal/judge";
+import { headerSearchBytes } from "@attestry/core/internal/proofs";
 import { describeResult, reportToJson } from "@attestry/core/internal/report";
 import { judgeAsCaller, requestOriginOf } from "@attestry/notary/internal/routes";
 import type { ReplyOf } from "@attestry/platform/internal/http";
@@ -70,8 +71,9 @@ export async function verifyRoutes(app: FastifyInstance, { notary, publicUrl }: 
     },
     handler(request) {
       const pdf = parsePdf(request.body.pdf);
-      // Anything else, such as a ZIP archive, is not looked into, so it counts as a hash alone.
-      return verifyExhibit(request, { digest: sha256(pdf), ...(beginsLikePdf(pdf) && { content: contentOf(pdf) }) });
+      // A mail or a ZIP archive is not looked into, so it counts as a hash alone.
+      const isRead = mayEmbedProof(pdf.subarray(0, headerSearchBytes));
+      return verifyExhibit(request, { digest: sha256(pdf), ...(isRead && { content: contentOf(pdf) }) });
     },
   });
 }
