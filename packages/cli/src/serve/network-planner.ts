@@ -4,8 +4,9 @@
 import { mkdtemp, readdir, readFile, rm, stat } from "node:fs/promises";
 import { tmpdir } from "node:os";
 import { join, relative, resolve } from "node:path";
+import { gzipSync } from "node:zlib";
 import type { NetworkRequest, Networks } from "@attestry/server";
-import { createTarGz } from "../files/tar.ts";
+import { packTar } from "modern-tar";
 
 // Imported on demand, since it loads slowly.
 const importNetworkPackage = (): Promise<typeof import("@attestry/network")> => import("@attestry/network");
@@ -48,9 +49,10 @@ async function archiveFolder(folder: string): Promise<Uint8Array> {
   const paths = entries.filter((entry) => entry.isFile()).map((entry) => join(entry.parentPath, entry.name));
   const files = await Promise.all(
     paths.toSorted().map(async (path) => {
-      const [bytes, { mode }] = await Promise.all([readFile(path), stat(path)]);
-      return { name: relative(folder, path).replaceAll("\\", "/"), bytes, mode: mode & 0o777 };
+      const [body, { mode }] = await Promise.all([readFile(path), stat(path)]);
+      const name = relative(folder, path).replaceAll("\\", "/");
+      return { header: { name, size: body.length, mode: mode & 0o777 }, body };
     }),
   );
-  return createTarGz(files, new Date());
+  return gzipSync(await packTar(files));
 }
