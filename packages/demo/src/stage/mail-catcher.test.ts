@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { once } from "node:events";
 import { appendFileSync } from "node:fs";
 import { connect } from "node:net";
 import { join } from "node:path";
@@ -7,15 +8,16 @@ import { test } from "node:test";
 import { temporaryFolder } from "../../../files/test-kit/folder.ts";
 import { type MailCatcher, startMailCatcher } from "./mail-catcher.ts";
 
-/** Returns the codes of the replies. */
+/** Returns the codes of the replies that follow the greeting. */
 async function converse({ url }: MailCatcher, lines: readonly string[]): Promise<string> {
   const socket = connect(Number(new URL(url).port), "127.0.0.1");
+  await once(socket, "data");
   socket.write(`${lines.join("\r\n")}\r\n`);
   return (await text(socket)).replace(/ .*\r\n/g, " ").trim();
 }
 
 const delivery = [
-  "EHLO localhost",
+  "HELO localhost",
   "MAIL FROM:<records@example.gov>",
   "RCPT TO:<jose@example.org>",
   "DATA",
@@ -36,7 +38,7 @@ test("a mail is decoded, and kept over a restart, even after a line that a crash
   const path = join(temporaryFolder(t), "mails.jsonl");
   for (let start = 0; start < 2; start++) {
     using catcher = await startMailCatcher(path);
-    assert.equal(await converse(catcher, delivery), "220 250 250 250 354 250 221");
+    assert.equal(await converse(catcher, delivery), "250 250 250 354 250 221");
     appendFileSync(path, '\n{"time":"20');
   }
   using catcher = await startMailCatcher(path);
@@ -54,6 +56,6 @@ test("a mail is decoded, and kept over a restart, even after a line that a crash
 
 test("a web page cannot post a mail", async (t) => {
   using catcher = await startMailCatcher(join(temporaryFolder(t), "mails.jsonl"));
-  assert.equal(await converse(catcher, ["POST / HTTP/1.1", "", ...delivery]), "220 421");
+  assert.equal(await converse(catcher, ["POST / HTTP/1.1", "", ...delivery]), "421");
   assert.deepEqual(catcher.list(), []);
 });
