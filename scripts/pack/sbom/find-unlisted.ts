@@ -26,7 +26,6 @@ const notBundled = [
   ...["pg", "@grpc/grpc-js"], // add-ons
   "@foundry-rs/anvil", // only its binaries are used, which npm installs
   ...["openapi-types", "@types/dom-mediacapture-transform", "@types/dom-webcodecs", "@types/emscripten"], // only types
-  "saxen", // read-excel-file imports its own fork
   // The parts of libraries that import these are not used.
   ...["@scure/bip32", "@scure/bip39", "isows", "lit", "ox", "parsedbf", "pino-abstract-transport"],
   ...["real-require", "require-from-string", "unzipper-esm", "worker-f", "ws"],

@@ -5,6 +5,7 @@
 import { strFromU8 } from "fflate";
 import type { MergedRange } from "../column-names.ts";
 import type { Row } from "../split-rows.ts";
+import { type Attributes, listElements, visitXml } from "./workbook-xml.ts";
 
 export interface SheetFormatting {
   readonly isHidden: boolean;
@@ -24,86 +25,94 @@ export const emptyFormatting: SheetFormatting = {
   commentedCells: [],
 };
 
-/** The formatting of each sheet, by its name. @param parts the workbook's files */
+type ReadPart = (path: string) => string;
+
+/** The positions of a workbook's cell styles and shared strings that are struck through. */
+interface StruckParts {
+  readonly styles: ReadonlySet<number>;
+  readonly strings: ReadonlySet<number>;
+}
+
+/** The formatting of each sheet, by its name. @param parts the workbook's files @throws USAGE_FILE */
 export function readFormatting(parts: Readonly<Record<string, Uint8Array>>): Map<string, SheetFormatting> {
-  const readPartText = (path: string): string => strFromU8(parts[path] ?? new Uint8Array());
-  const links = tagsOf(readPartText("xl/_rels/workbook.xml.rels"), "Relationship");
-  const targets = new Map(links.map((tag) => [attributeOf(tag, "Id"), attributeOf(tag, "Target")]));
-  const findStruckCells = createStruckCellFinder(readPartText("xl/styles.xml"), readPartText("xl/sharedStrings.xml"));
+  const readPart: ReadPart = (path) => strFromU8(parts[path] ?? new Uint8Array());
+  const links = listElements(readPart("xl/_rels/workbook.xml.rels"), "Relationship");
+  const targets = new Map(links.map(({ Id, Target }) => [Id, Target]));
+  const struck = {
+    styles: findStruckStyles(readPart("xl/styles.xml")),
+    strings: findStruckItems(readPart("xl/sharedStrings.xml"), "sst"),
+  };
+
   return new Map(
-    tagsOf(readPartText("xl/workbook.xml"), "sheet").map((tag) => {
-      const path = `xl/${targets.get(attributeOf(tag, "\\w+:id"))?.replace(/^\/xl\//, "")}`;
-      const xml = readPartText(path);
-      const comments = tagsOf(readPartText(path.replace(/[^/]+$/, "_rels/$&.rels")), "Relationship")
-        .filter((link) => attributeOf(link, "Type").endsWith("/comments"))
-        .flatMap((link) =>
-          tagsOf(readPartText(attributeOf(link, "Target").replace(/^(\.\.|\/xl)\//, "xl/")), "comment"),
-        );
-      const hiddenRowTags = (xml.includes("hidden") ? tagsOf(xml, "row") : []).filter((row) =>
-        /\shidden=["'](1|true)/.test(row),
-      );
+    listElements(readPart("xl/workbook.xml"), "sheet").map(({ id, name = "", state = "" }) => {
+      const path = `xl/${targets.get(id)?.replace(/^\/xl\//, "")}`;
+      const xml = readPart(path);
+      const rows = xml.includes("hidden") ? listElements(xml, "row") : [];
       const formatting = {
-        isHidden: /hidden/i.test(attributeOf(tag, "state")),
-        hiddenRows: hiddenRowTags.map((row) => Number(attributeOf(row, "r"))),
-        merges: tagsOf(xml, "mergeCell").flatMap((merge) => parseMergeRange(attributeOf(merge, "ref"))),
-        struckColumnsByRow: findStruckCells(xml),
-        commentedCells: comments.map((comment) => attributeOf(comment, "ref")),
+        isHidden: /hidden/i.test(state),
+        hiddenRows: rows.filter(({ hidden }) => isTrue(hidden)).map(({ r }) => Number(r)),
+        merges: listElements(xml, "mergeCell").flatMap(({ ref = "" }) => parseMergeRange(ref)),
+        struckColumnsByRow: findStruckCells(xml, struck),
+        commentedCells: listCommentedCells(readPart, path),
       };
-      return [attributeOf(tag, "name"), formatting];
+      return [name, formatting];
     }),
   );
 }
 
-const strikePattern = /<(\w+:)?strike\b(?![^<>]*val=["'](0|false))/;
+const isTrue = (value: string | undefined): boolean => value === "1" || value === "true";
+const isStrikeOn = ({ val = "true" }: Attributes): boolean => isTrue(val);
 
-/** What follows each start tag with this name, up to the next one. */
-const splitAtTag = (xml: string, name: string): string[] =>
-  xml.split(new RegExp(`<(?:\\w+:)?${name}(?=[\\s/>])`)).slice(1);
-
-/** Returns a function that finds a sheet's cells that are struck through, by their font or in a run of their text. */
-function createStruckCellFinder(styles: string, strings: string): (sheet: string) => Map<number, number[]> {
-  const [fonts = "", formats = ""] = ["fonts", "cellXfs"].map(
-    (name) => splitAtTag(styles, name)[0]?.split(new RegExp(`</(?:\\w+:)?${name}>`))[0],
-  );
-  const struckFontFlags = splitAtTag(fonts, "font").map((font) => strikePattern.test(font));
-  const struckStyleFlags = tagsOf(formats, "xf").map(
-    (format) => struckFontFlags[Number(attributeOf(format, "fontId"))],
-  );
-  const struckStringFlags = strings.includes("strike")
-    ? splitAtTag(strings, "si").map((text) => strikePattern.test(text))
-    : [];
-  return (sheet) => {
-    const struckCells = new Map<number, number[]>();
-    if (!struckStyleFlags.includes(true) && !struckStringFlags.includes(true) && !sheet.includes("strike"))
-      return struckCells;
-    for (const cell of splitAtTag(sheet, "c")) {
-      const [, style = 0] = /^[^>]*\ss=["'](\d+)/.exec(cell) ?? [];
-      const [, sharedStringIndex = -1] = /^[^>]*\st=["']s["'][^>]*>\s*<(?:\w+:)?v>(\d+)/.exec(cell) ?? [];
-      if (
-        !struckStyleFlags[Number(style)] &&
-        !struckStringFlags[Number(sharedStringIndex)] &&
-        !strikePattern.test(cell)
-      )
-        continue;
-      const [, letters = "", row] = /^[^>]*\sr=["']([A-Z]+)(\d+)/.exec(cell) ?? [];
-      struckCells.set(Number(row), [...(struckCells.get(Number(row)) ?? []), columnIndexOf(letters)]);
-    }
-    return struckCells;
-  };
+function listCommentedCells(readPart: ReadPart, sheetPath: string): string[] {
+  return listElements(readPart(sheetPath.replace(/[^/]+$/, "_rels/$&.rels")), "Relationship")
+    .filter(({ Type }) => Type?.endsWith("/comments"))
+    .flatMap(({ Target = "" }) => listElements(readPart(Target.replace(/^(\.\.|\/xl)\//, "xl/")), "comment"))
+    .map(({ ref = "" }) => ref);
 }
 
-function tagsOf(xml: string, name: string): string[] {
-  if (!xml.includes(name)) return []; // far faster than the pattern, in a large sheet
-  return xml.match(new RegExp(`<(\\w+:)?${name}\\s[^<>]*>`, "g")) ?? [];
+function findStruckStyles(xml: string): Set<number> {
+  const fonts = findStruckItems(xml, "fonts");
+  const styles = listElements(xml, "xf", "cellXfs");
+  return new Set(styles.flatMap(({ fontId = 0 }, index) => (fonts.has(Number(fontId)) ? index : [])));
 }
 
-const entities: Readonly<Record<string, string>> = { amp: "&", lt: "<", gt: ">", quot: '"', apos: "'" };
+/** The positions of the items of a list, such as its fonts, that are struck through in whole or in part. */
+function findStruckItems(xml: string, list: "fonts" | "sst"): Set<number> {
+  const positions = new Set<number>();
+  let position = -1;
+  if (!xml.includes("strike")) return positions;
+  visitXml(xml, {
+    onElement(name, readAttributes, ancestors) {
+      if (ancestors.at(-1) === list) position++;
+      else if (name === "strike" && ancestors.includes(list) && isStrikeOn(readAttributes())) positions.add(position);
+    },
+  });
+  return positions;
+}
 
-function attributeOf(tag: string, name: string): string {
-  const value = new RegExp(`\\s${name}=(["'])(.*?)\\1`).exec(tag)?.[2] ?? "";
-  return value.replace(/&(?:#(x[\da-f]{1,5}|\d{1,6})|(amp|lt|gt|quot|apos));/gi, (match, code, word) =>
-    code === undefined ? (entities[word] ?? match) : String.fromCodePoint(Number(`0${code}`)),
-  );
+/** A cell is struck through by its style, by its shared string, or in a run of its own text. */
+function findStruckCells(xml: string, { styles, strings }: StruckParts): Map<number, number[]> {
+  const columnsByRow = new Map<number, number[]>();
+  if (styles.size === 0 && strings.size === 0 && !xml.includes("strike")) return columnsByRow;
+
+  const places = new Set<string | undefined>();
+  let cell: Attributes = {};
+  visitXml(xml, {
+    onElement(name, readAttributes, ancestors) {
+      if (name === "c") cell = readAttributes();
+      if (name === "c" && styles.has(Number(cell["s"] ?? 0))) places.add(cell["r"]);
+      if (name === "strike" && ancestors.includes("c") && isStrikeOn(readAttributes())) places.add(cell["r"]);
+    },
+    onText(text, ancestors) {
+      if (ancestors.at(-1) === "v" && cell["t"] === "s" && strings.has(Number(text))) places.add(cell["r"]);
+    },
+  });
+
+  for (const place of places) {
+    const [, letters = "", row] = /^([A-Z]+)(\d+)$/.exec(place ?? "") ?? [];
+    columnsByRow.set(Number(row), [...(columnsByRow.get(Number(row)) ?? []), columnIndexOf(letters)]);
+  }
+  return columnsByRow;
 }
 
 /** A column's position by its letters: 0 for A. */

@@ -16,6 +16,7 @@ import {
   readFormatting,
   type SheetFormatting,
 } from "./sheet-formatting.ts";
+import { listElements } from "./workbook-xml.ts";
 import type { ZipArchive } from "./zip-archive.ts";
 
 /**
@@ -168,13 +169,11 @@ function rewriteFormattedCells(parts: Record<string, Uint8Array>): Record<string
 
 /** For each cell style, its number format if that has only zeros and separators, otherwise undefined (§18.8.31). */
 function readDigitPatterns(styles: string): (string | undefined)[] {
-  const idOf = (tag: string): string | undefined => /numFmtId="(\d+)"/.exec(tag)?.[1];
-  const formats = styles.match(/<numFmt [^<>]*>/g) ?? [];
-  const codes = new Map(formats.map((tag) => [idOf(tag), /formatCode="([^"]*)"/.exec(tag)?.[1] ?? ""]));
-  const cellStylesXml = styles.slice(styles.indexOf("<cellXfs"), styles.indexOf("</cellXfs>"));
-  return (cellStylesXml.match(/<xf\b[^<>]*>/g) ?? []).map((tag) => {
-    const code = codes.get(idOf(tag)) ?? "";
-    return /^0([0 -]|\\[-./ ]|&quot;[-./ ]&quot;)+$/.test(code) ? code.replace(/\\|&quot;/g, "") : undefined;
+  const formats = listElements(styles, "numFmt", "numFmts");
+  const codes = new Map(formats.map(({ numFmtId, formatCode }) => [numFmtId, formatCode]));
+  return listElements(styles, "xf", "cellXfs").map(({ numFmtId }) => {
+    const code = codes.get(numFmtId) ?? "";
+    return /^0([0 -]|\\[-./ ]|"[-./ ]")+$/.test(code) ? code.replace(/[\\"]/g, "") : undefined;
   });
 }
 
