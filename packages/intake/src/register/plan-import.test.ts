@@ -161,6 +161,7 @@ test("a file that cannot be imported gets an error that names its type and what 
     zipSync(Object.fromEntries(names.map((name) => [name, strToU8("a,b")])));
   const claiming = (size: number, level: 0 | 9): Uint8Array => {
     const archive = Buffer.from(zipSync({ "a.csv": strToU8("number\n".repeat(100)) }, { level }));
+    archive.writeUint32LE(size, 22);
     archive.writeUint32LE(size, archive.lastIndexOf("PK\x01\x02") + 24);
     return archive;
   };
@@ -168,6 +169,7 @@ test("a file that cannot be imported gets an error that names its type and what 
     const archive = Buffer.from(zip("a.csv"));
     return archive.with(archive.lastIndexOf("PK\x01\x02") + at, value);
   };
+  const withNameTwice = Buffer.from(zip("a.csv", "b.csv")).toString("latin1").replaceAll("b.csv", "a.csv");
   const emptyFiles = Array.from({ length: 10_001 }, (_, at) => [`${at}`, new Uint8Array()] as const);
   const farCell = (xml: Uint8Array): Uint8Array =>
     strToU8(strFromU8(xml).replace("</sheetData>", '<row r="1000000"><c r="XFD1000000"><v>1</v></c></row>$&'));
@@ -200,6 +202,7 @@ test("a file that cannot be imported gets an error that names its type and what 
     [sample("owners.xlsx").subarray(0, 3000), /truncated or damaged/],
     [edited("shapefile.zip", { "parcels.shp": (shp) => shp.subarray(0, -9) }), /4 shapes, and its \.dbf file 5 rows/],
     [edited("owners.xlsx", { "xl/worksheets/sheet2.xml": formula }), /formula in A6 has no result/],
+    [Buffer.from(withNameTwice, "latin1"), /ambiguous.*"a\.csv" and "a\.csv" can be unpacked to one place/],
     [withDirectoryByte(8, 1), /has a password/],
     [withDirectoryByte(10, 12), /unusual compression/],
     [zipSync(Object.fromEntries(emptyFiles), { level: 0 }), /more than 10,000 files/],

@@ -168,8 +168,9 @@ export const reasonMessages = {
   "too-large": "The {0}. Split it, and import the parts one at a time.",
   "many-cells": "The workbook spans more than 50 million cells. Save the sheet as CSV.",
   formula: "The formula in {0} has no result yet. Open the workbook, and save it.",
-  password: "The archive has a password. Pack it again without one.",
-  compression: "The archive has an unusual compression. Pack it again with Deflate.",
+  "unsupported-archive":
+    "The archive has a password or an unusual compression. Pack it again with Deflate, and no password.",
+  "ambiguous-archive": "The archive is ambiguous. {0} Pack it again.",
   "no-dbf": "The archive has {0}, but not its .dbf file. Add that, and its .prj.",
   "uneven-shapes": "{0} has {1} shapes, and its .dbf file {2} rows. Save the layer again.",
   "cut-geojson": "The file looks like GeoJSON but is truncated or damaged.",

@@ -166,8 +166,10 @@ export const reasons: ReasonMessages = {
   "too-large": "El archivo es demasiado grande. Divídalo e importe las partes una por una.",
   "many-cells": "El libro abarca más de 50 millones de celdas. Guarde la hoja como CSV.",
   formula: "La fórmula de {0} aún no tiene resultado. Abra el libro y guárdelo.",
-  password: "El archivo comprimido tiene contraseña. Vuelva a comprimirlo sin ella.",
-  compression: "El archivo usa una compresión poco habitual. Vuelva a comprimirlo con Deflate.",
+  "unsupported-archive":
+    "El archivo comprimido tiene contraseña o una compresión poco habitual. Vuelva a comprimirlo con Deflate y sin contraseña.",
+  "ambiguous-archive":
+    "El archivo comprimido es ambiguo: cada programa podría extraer archivos distintos. Vuelva a comprimirlo.",
   "no-dbf": "El archivo comprimido tiene {0}, pero no su .dbf. Agréguelo, y también su .prj.",
   "uneven-shapes": "{0} tiene {1} formas, y su .dbf {2} filas. Vuelva a guardar la capa.",
   "cut-geojson": "El archivo parece GeoJSON, pero está incompleto o dañado.",
