@@ -2,10 +2,12 @@
  * Runs the tests once without a mutant, to learn which of them reach each mutant. Then runs those tests with each
  * mutant, until the first case fails.
  */
+
 import { readFileSync, writeFileSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { stripVTControlCharacters } from "node:util";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { toBatches } from "../test/batches.ts";
 import { createCostOf, readDurations } from "../test/durations.ts";
 import { type FileResult, runFiles } from "../test/run-files.ts";
@@ -57,10 +59,10 @@ export async function runMutants(
     TMPDIR: folder,
   };
   const baselines: Baseline[] = [];
-  await forEachLimited(toBatches(tests, createCostOf(readDurations(), "quick")), jobs, async (batch, index) => {
+  await mapConcurrently(toBatches(tests, createCostOf(readDurations(), "quick")), jobs, async (batch, index) => {
     baselines.push(...(await runBaseline(batch, env, join(folder, `hits-${index}`))));
   });
-  await forEachLimited(mutants, jobs, async (mutant, id) => {
+  await mapConcurrently(mutants, jobs, async (mutant, id) => {
     const reachingTests = baselines.filter(({ reachedMutantIds }) => reachedMutantIds.has(id));
     if (reachingTests.length === 0) return onOutcome({ mutant, status: "unreached" });
     if (isDryRun) return onOutcome({ mutant, status: "reached" });
@@ -128,17 +130,4 @@ async function runMutant(
     return { status: result.seconds * 1000 >= timeoutMs ? "hung" : "killed", test: file };
   }
   return { status: "survived" };
-}
-
-async function forEachLimited<T>(
-  items: readonly T[],
-  jobs: number,
-  action: (item: T, index: number) => Promise<void>,
-): Promise<void> {
-  const queue = items.entries();
-  await Promise.all(
-    Array.from({ length: jobs }, async () => {
-      for (const [index, item] of queue) await action(item, index);
-    }),
-  );
 }

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { missing } from "../test-kit/emulators.ts";
-import { checkAddress, failureOf, forEachConcurrently, toStorageError } from "./account.ts";
+import { checkAddress, failureOf, toStorageError } from "./account.ts";
 import { openBlobStore } from "./blob-store.ts";
 import { openCosmosStore } from "./cosmos-store.ts";
 import { openKeyVault } from "./key-vault.ts";
@@ -64,22 +64,4 @@ test("errors show the service's status and code, and nothing else of the request
     assert.equal(toStorageError("Azure", error).message, message);
   }
   assert.equal(failureOf({ statusCode: 404 }).status, 404);
-});
-
-test("the first error of parallel tasks is thrown once all started tasks have ended", async () => {
-  let [begun, ended] = [0, 0];
-  const act = async (item: number) => {
-    begun += 1;
-    await new Promise(setImmediate);
-    ended += 1;
-    if (item === 20) throw new Error("20");
-  };
-  await assert.rejects(
-    forEachConcurrently(
-      Array.from({ length: 100 }, (_, i) => i),
-      act,
-    ),
-    /20/,
-  );
-  assert.ok(begun === ended && begun >= 21 && begun < 100, `${begun} begun, ${ended} ended`);
 });

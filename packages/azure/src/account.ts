@@ -73,24 +73,5 @@ export function toStorageError(service: string, error: unknown): AttestryError {
   return new AttestryError("UNAVAILABLE_STORAGE", describeFailure(service, failure), { data: { ...failure } });
 }
 
-/** Runs an action for each item, several at once. Ends at the first error, once running actions have ended. */
-export async function forEachConcurrently<T>(
-  items: AsyncIterable<T> | Iterable<T>,
-  action: (item: T) => Promise<unknown>,
-): Promise<void> {
-  const running = new Set<Promise<unknown>>();
-  const errors: unknown[] = []; // caught at once: an action may fail while the next page of items is awaited
-  try {
-    for await (const item of items) {
-      if (errors.length > 0) break;
-      const task: Promise<unknown> = action(item)
-        .catch((error) => errors.push(error))
-        .finally(() => running.delete(task));
-      running.add(task);
-      if (running.size >= 16) await Promise.race(running);
-    }
-  } finally {
-    await Promise.all(running);
-  }
-  if (errors.length > 0) throw errors[0];
-}
+/** How many requests for small items are sent at once. */
+export const requestsAtOnce = 16;

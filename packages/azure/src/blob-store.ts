@@ -4,6 +4,7 @@
  * blocks of one blob would need fewer blobs, but staged blocks cannot be read back after a restart and expire after a
  * week. A put of a blob is atomic and durable (Azure Storage REST API, Put Blob).
  */
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import {
   checkIndex,
   checkObjectId,
@@ -15,7 +16,7 @@ import {
   wholeObject,
 } from "@attestry/vault/internal/ports";
 import type * as Blobs from "@azure/storage-blob";
-import { type AccountOptions, checkAddress, createEntraCredential, failureOf, forEachConcurrently } from "./account.ts";
+import { type AccountOptions, checkAddress, createEntraCredential, failureOf, requestsAtOnce } from "./account.ts";
 import { type ContainerRequests, createContainerRequests, isImmutable } from "./blob-container.ts";
 import { createCallGuard } from "./call-guard.ts";
 import { loadSdk } from "./sdk.ts";
@@ -105,7 +106,7 @@ export async function openBlobStore(options: BlobStoreOptions): Promise<ObjectSt
       checkObjectId(id);
       // The marker blob is removed first, so that an interrupted removal leaves an unfinished object.
       await requests.remove(`${id}/${markerName}`);
-      await forEachConcurrently(requests.listBlobs(`${id}/`), ({ name }) => requests.remove(name));
+      await mapConcurrently(requests.listBlobs(`${id}/`), requestsAtOnce, ({ name }) => requests.remove(name));
       await requests.remove(id); // the object's folder, in a hierarchical namespace
     },
     async hasRetention() {

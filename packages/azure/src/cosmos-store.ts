@@ -5,7 +5,9 @@
  * one partition. Every step writes one item, which is atomic, so no transaction is needed. Items are limited to 2 MB
  * and partitions to 20 GB (Azure Cosmos DB service quotas): an object has at most about 14 GB.
  */
+
 import { AttestryError, encodeBase64 } from "@attestry/core";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { findProxyAgent } from "@attestry/platform/internal/process-proxy";
 import {
   checkIndex,
@@ -19,7 +21,7 @@ import {
 } from "@attestry/vault/internal/ports";
 import type * as Pipeline from "@azure/core-rest-pipeline";
 import type * as Cosmos from "@azure/cosmos";
-import { type AccountOptions, checkAddress, createEntraCredential, failureOf, forEachConcurrently } from "./account.ts";
+import { type AccountOptions, checkAddress, createEntraCredential, failureOf, requestsAtOnce } from "./account.ts";
 import { createCallGuard } from "./call-guard.ts";
 import { loadSdk } from "./sdk.ts";
 
@@ -100,7 +102,7 @@ export async function openCosmosStore(options: CosmosStoreOptions): Promise<Obje
       return remove(abortSignal, id);
     }
     const removeItem = (itemId: string) => trySend([404], container.item(itemId, id).delete({ abortSignal }));
-    await forEachConcurrently(await readIndices(abortSignal, id), (index) => removeItem(segmentId(index)));
+    await mapConcurrently(await readIndices(abortSignal, id), requestsAtOnce, (index) => removeItem(segmentId(index)));
     await removeItem(headId);
   }
 
@@ -231,8 +233,9 @@ async function checkItems(container: Cosmos.Container, abortSignal: AbortSignal)
     return (await container.items.query<T>({ query, parameters }, options).fetchAll()).resources;
   };
   let accountedCount = 0;
-  await forEachConcurrently(
+  await mapConcurrently(
     await runQuery<HeadItem>(`SELECT * FROM c WHERE c.id = "${headId}"`),
+    requestsAtOnce,
     async ({ object, segments }) => {
       const countQuery = "SELECT VALUE COUNT(1) FROM c WHERE c.object = @object AND IS_DEFINED(c.index)";
       const [segmentCount = 0] = await runQuery<number>(countQuery, object);

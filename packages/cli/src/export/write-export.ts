@@ -1,10 +1,12 @@
 /** Reads an export page by page. It takes the place of an earlier one only once it matches its signed summary. */
+
 import { existsSync } from "node:fs";
 import { open } from "node:fs/promises";
 import { join } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { fileError } from "../file-errors.ts";
 import type { Progress } from "../terminal/progress.ts";
 import { createRefusalError } from "../trust/served-proof.ts";
@@ -112,19 +114,14 @@ async function writeParts(
     }
   }
   const failures: string[] = [];
-  async function downloadRest(): Promise<void> {
-    for (let next = downloads.shift(); next !== undefined; next = downloads.shift()) {
-      const [entry, id] = next;
-      const save = (content: AsyncIterable<Uint8Array>): Promise<void> =>
-        folder.receive(entry, content, progress.addBytes);
-      const reason = (await folder.keepIfPresent(entry)) ? undefined : await source.download(id, save);
-      if (reason !== undefined) failures.push(`The stored file ${entry.path} could not be read. ${reason}`);
-      progress.addFiles(1);
-    }
-  }
   // All downloads end before an error is passed on, since the folder is closed then.
-  const results = await Promise.allSettled(Array.from({ length: downloadConcurrency }, downloadRest));
-  for (const result of results) if (result.status === "rejected") throw result.reason;
+  await mapConcurrently(downloads, downloadConcurrency, async ([entry, id]) => {
+    const save = (content: AsyncIterable<Uint8Array>): Promise<void> =>
+      folder.receive(entry, content, progress.addBytes);
+    const reason = (await folder.keepIfPresent(entry)) ? undefined : await source.download(id, save);
+    if (reason !== undefined) failures.push(`The stored file ${entry.path} could not be read. ${reason}`);
+    progress.addFiles(1);
+  });
   return failures;
 }
 

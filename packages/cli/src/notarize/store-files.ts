@@ -23,6 +23,7 @@ import { isTransientUploadError, storeContent } from "@attestry/core/internal/st
 import type { EndingRequest } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { asAttestryError, fileError } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
 import { hashFile } from "../files/hash-file.ts";
@@ -100,19 +101,15 @@ export async function storeFiles(
 ): Promise<AttestryError | undefined> {
   const connection = await options.connection;
   let stopError: AttestryError | undefined;
-  const runWorker = async (): Promise<void> => {
-    // a generator answers calls in order, so several workers may share it
-    for (let next = await files.next(); !next.done; next = await files.next()) {
-      const outcome: FileOutcome =
-        stopError === undefined
-          ? await storeFile(next.value, withFileSubject(next.value, options), connection, events.onBytes)
-          : { status: "left", error: stopError };
-      if (outcome.status === "failed" && affectsAllFiles(outcome.error)) stopError ??= outcome.error;
-      const isStopCause = outcome.status === "failed" && outcome.error === stopError;
-      events.onOutcome(next.value, isStopCause ? { ...outcome, status: "left" } : outcome);
-    }
-  };
-  await Promise.all(Array.from({ length: uploadConcurrency }, runWorker));
+  await mapConcurrently(files, uploadConcurrency, async (file) => {
+    const outcome: FileOutcome =
+      stopError === undefined
+        ? await storeFile(file, withFileSubject(file, options), connection, events.onBytes)
+        : { status: "left", error: stopError };
+    if (outcome.status === "failed" && affectsAllFiles(outcome.error)) stopError ??= outcome.error;
+    const isStopCause = outcome.status === "failed" && outcome.error === stopError;
+    events.onOutcome(file, isStopCause ? { ...outcome, status: "left" } : outcome);
+  });
   return stopError;
 }
 

@@ -1,11 +1,13 @@
 /**
  * The land register: every parcel is imported, and then some are sold, mortgaged or paid off by signed applications.
  */
+
 import { randomBytes } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { decodeBase64Url, encodeBase64Url, encodeHex, encodeUtf8, sha256 } from "@attestry/core";
 import { createRegisterClient, type OldRecord, type RegisterClient, type RegisterValue } from "@attestry/core/client";
 import { type Change, encodeStep, fieldDigest, nameFieldOf, signApproval } from "@attestry/core/register";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { DemoContext } from "../stage/demo-context.ts";
 import type { OfficeTask } from "../stage/office-filling.ts";
 import {
@@ -91,13 +93,10 @@ export async function fillLand(context: DemoContext): Promise<OfficeTask> {
     // The server has another port if it was restarted meanwhile.
     const laterOffice = { ...office, client: createRegisterClient(context.getAdminConnection()), deedRows: [] };
     // Many titles are handled concurrently, so that their steps share the log's batches and disk syncs.
-    const queue = titles.entries();
-    const workers = Array.from({ length: 48 }, async () => {
-      for (const [index, title] of queue)
-        if (title.parcel !== mariasHouse && !ownersWithKeys.has(title.parcel))
-          await makeHistory(laterOffice, title, index);
+    await mapConcurrently(titles, 48, async (title, index) => {
+      if (title.parcel !== mariasHouse && !ownersWithKeys.has(title.parcel))
+        await makeHistory(laterOffice, title, index);
     });
-    await Promise.all(workers);
     await notarizeDeeds(laterOffice);
   };
 }

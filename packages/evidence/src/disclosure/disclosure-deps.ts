@@ -34,13 +34,5 @@ export function notaryKeyIdOf({ access, notary }: DisclosureDeps): string {
   return `${access.notaryIssuer.name} ${notary.origin}`;
 }
 
-/** Runs a few at a time, so that their entries share the log's batches. None is still running when it rejects. */
-export async function mapInBatches<T, R>(items: readonly T[], run: (item: T) => Promise<R>): Promise<R[]> {
-  const results: R[] = [];
-  for (let offset = 0; offset < items.length; offset += 32)
-    for (const outcome of await Promise.allSettled(items.slice(offset, offset + 32).map(run))) {
-      if (outcome.status === "rejected") throw outcome.reason;
-      results.push(outcome.value);
-    }
-  return results;
-}
+/** How many items are logged at once, so that their entries share the log's batches. */
+export const entriesAtOnce = 32;

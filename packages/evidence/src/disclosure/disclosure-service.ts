@@ -7,11 +7,12 @@ import { secondsPerDay } from "@attestry/core/internal/units";
 import { hashSecret, labelOf, ownerKeyOf, type Principal } from "@attestry/notary/internal/access";
 import { isMailAddress } from "@attestry/notary/internal/notices";
 import { leaderDuty } from "@attestry/notary/internal/peers";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { checkWereShown, repeatedRequestSeconds } from "@attestry/vault/internal/vault";
 import { createExportCheck } from "../check-may-export.ts";
 import { createDisclosedPapers, type DisclosedPapers } from "./disclosed-papers.ts";
 import type { Disclosure } from "./disclosure-collections.ts";
-import { type DisclosureDeps, deriveDisclosureSecret, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
+import { type DisclosureDeps, deriveDisclosureSecret, entriesAtOnce, notaryKeyIdOf } from "./disclosure-deps.ts";
 import { createDisclosures, type Disclosures } from "./disclosures.ts";
 import type { Archive } from "./package/archive.ts";
 import { type ArchiveStore, createArchiveStore } from "./package/archive-store.ts";
@@ -88,7 +89,9 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         const objectIds = objectIdsOf(exhibits);
         const scope = await requirePackageScope(vault, principal, request, objectIds);
         const actor = { who: labelOf(principal), purpose: request.purpose, caseId: scope.caseFile?.id, requestId: id };
-        await mapInBatches(objectIds, (object) => vault.logDisclosure(object, actor, { action: "exported" }));
+        await mapConcurrently(objectIds, entriesAtOnce, (object) =>
+          vault.logDisclosure(object, actor, { action: "exported" }),
+        );
         const assembled = await assemblePackage(deps, { ...request, id, by: labelOf(principal) }, exhibits, scope);
         await archiveStore.put(
           "export",

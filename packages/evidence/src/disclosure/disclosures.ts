@@ -6,14 +6,16 @@
  *
  * The link works from `packed` on, when the package is whole. One that a crash left `packing` is ended.
  */
+
 import { AttestryError, type CustodyAct } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock, createLock } from "@attestry/core/lock";
 import { createLocalPrincipal, labelOf, type Principal } from "@attestry/notary/internal/access";
 import { createDerivedStore } from "@attestry/notary/internal/collections";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { Actor } from "@attestry/vault/internal/vault";
 import { type Disclosure, disclosureRows } from "./disclosure-collections.ts";
-import { type DisclosureDeps, mapInBatches, notaryKeyIdOf } from "./disclosure-deps.ts";
+import { type DisclosureDeps, entriesAtOnce, notaryKeyIdOf } from "./disclosure-deps.ts";
 import type { ArchiveStore } from "./package/archive-store.ts";
 import { buildLinkMail } from "./recipient-mails.ts";
 
@@ -119,7 +121,7 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
   ): Promise<void> {
     const order = `Disclosure ${row.id}`;
     const recipient = row.address === null ? row.recipient : `${row.recipient} <${row.address}>`;
-    await mapInBatches(row.objects.split(" "), (id) =>
+    await mapConcurrently(row.objects.split(" "), entriesAtOnce, (id) =>
       vault.logDisclosure(id, { who: actorName, purpose, caseId }, { action, order, recipient }),
     );
   }

@@ -2,7 +2,6 @@
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { setImmediate as nextTurn } from "node:timers/promises";
-import { mapInBatches } from "./disclosure-deps.ts";
 import { createPackageJobs } from "./package-jobs.ts";
 
 /** Jobs that end when the test says so. */
@@ -110,22 +109,4 @@ test("another notary knows of a job before its work begins, and forgets it with 
     rows.delete("packer");
     assert.equal(await leader.has("a"), false);
   });
-});
-
-test("batches leave out no item, and keep the order", async () => {
-  for (const length of [0, 1, 32, 33, 65]) {
-    const items = Array.from({ length }, (_, index) => index);
-    assert.deepEqual(await mapInBatches(items, async (item) => item), items);
-  }
-});
-
-test("a batch with a failure rejects when its other items have ended, and no later batch starts", async () => {
-  const ended: number[] = [];
-  const items = Array.from({ length: 40 }, (_, index) => index);
-  const run = mapInBatches(items, async (item) => {
-    if (item === 1) throw new Error("refused");
-    ended.push(await nextTurn(item));
-  });
-  await assert.rejects(run, /refused/);
-  assert.equal(ended.length, 31);
 });

@@ -1,6 +1,8 @@
 /** Reports for many entries whether later statements may refer to them, without building their proofs. */
+
 import { encodeHex } from "@attestry/core";
 import type { EntryState } from "@attestry/core/client";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { Freshness } from "./freshness.ts";
 import { type DigestIndex, digestIndexKeyOf } from "./map/digest-index.ts";
 import type { ProvedEntries } from "./proved-entries.ts";
@@ -36,8 +38,5 @@ export async function readEntryStates(
     const hasEarlier = (await digestIndex.lookUp(contentKey, { from: 0, to: index, limit: 1 })).length > 0;
     return [{ index, leafHash: encodeHex(entry.leafHash), hasLater, ...(hasEarlier && { hasEarlier }) }];
   };
-  const states: EntryState[] = [];
-  for (let offset = 0; offset < indexes.length; offset += concurrency)
-    states.push(...(await Promise.all(indexes.slice(offset, offset + concurrency).map(stateOf))).flat());
-  return states;
+  return (await mapConcurrently(indexes, concurrency, stateOf)).flat();
 }

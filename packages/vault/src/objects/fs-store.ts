@@ -8,6 +8,7 @@ import { type FileHandle, mkdir, open, readdir, stat, unlink } from "node:fs/pro
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { renameFile, syncFolder } from "@attestry/files";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { allocateAlignedBuffer, createDrafts, type DraftPaths, readDraft } from "./fs-draft.ts";
 import { readUpTo, writeAll } from "./fs-file.ts";
 import { readMap } from "./fs-map.ts";
@@ -23,7 +24,6 @@ import {
   segmentLength,
   wholeObject,
 } from "./object-store.ts";
-import { runForEach } from "./write-objects.ts";
 
 interface ObjectPaths extends DraftPaths {
   readonly completeFile: string;
@@ -85,9 +85,9 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
   /** The folders are synced after the last rename, so that the file system commits all the names at once. */
   async function writeNew(objects: readonly NewObject[]): Promise<void> {
     const paths = objects.map(({ id }) => pathsOf(id));
-    await runForEach(objects, filesAtOnce, writeWhole);
-    await runForEach(paths, filesAtOnce, ({ dataFile, completeFile }) => renameFile(dataFile, completeFile));
-    await runForEach(new Set([root, ...paths.map(({ shardFolder }) => shardFolder)]), filesAtOnce, syncFolder);
+    await mapConcurrently(objects, filesAtOnce, writeWhole);
+    await mapConcurrently(paths, filesAtOnce, ({ dataFile, completeFile }) => renameFile(dataFile, completeFile));
+    await mapConcurrently(new Set([root, ...paths.map(({ shardFolder }) => shardFolder)]), filesAtOnce, syncFolder);
   }
 
   return {

@@ -3,7 +3,9 @@
  * has the number of segments, completes the object. A multipart upload would need fewer files, but its parts cannot be
  * read back, and have at least 5 MiB. The oldest version of each file is read (see `platform/s3/original-versions.ts`).
  */
+
 import { AttestryError } from "@attestry/core";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import {
   createNotErasedError,
   createOriginalVersions,
@@ -85,11 +87,7 @@ export async function openS3Store(bucket: Bucket): Promise<ObjectStore> {
       const { markers, segments } = await listObjectFiles(files, id);
       // The marker is removed first, so that an interrupted removal leaves an unfinished object.
       for (const marker of markers.values()) await files.erase(marker);
-      const segmentFiles = [...segments.values()];
-      for (let offset = 0; offset < segmentFiles.length; offset += concurrency) {
-        const outcomes = await Promise.allSettled(segmentFiles.slice(offset, offset + concurrency).map(files.erase));
-        for (const outcome of outcomes) if (outcome.status === "rejected") throw outcome.reason;
-      }
+      await mapConcurrently(segments.values(), concurrency, files.erase);
       if (markers.size + segments.size === 0) return;
       const remaining = await listObjectFiles(files, id);
       if (remaining.markers.size + remaining.segments.size > 0) throw createNotErasedError(id);

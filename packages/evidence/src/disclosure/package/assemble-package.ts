@@ -1,4 +1,5 @@
 /** Makes the package for a court (docs/format/package.md): writes its papers, registers them, and fixes its bytes. */
+
 import { readFile } from "node:fs/promises";
 import { join } from "node:path";
 import {
@@ -26,8 +27,9 @@ import { encodeManifest, type ListedFile, manifestContentType } from "@attestry/
 import { readTrustDraft } from "@attestry/notary/internal/access-store";
 import { isOnlyStored } from "@attestry/notary/internal/log";
 import { endingByStatus, endingClaims, type Notary } from "@attestry/notary/internal/notary";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { AttributedRecord, Vault, VaultObject } from "@attestry/vault/internal/vault";
-import { type DisclosureDeps, mapInBatches } from "../disclosure-deps.ts";
+import { type DisclosureDeps, entriesAtOnce } from "../disclosure-deps.ts";
 import { type Archive, type ArchiveMember, buildArchive } from "./archive.ts";
 import { renderDeclaration } from "./declaration.ts";
 import { isRecordNumber } from "./exhibit-title.ts";
@@ -146,8 +148,9 @@ async function signPackage(
     ...[...documents, ...events].map(({ path, bytes }): ListedFile => [path, encodeHex(sha256(bytes))]),
   ];
   const manifest = { path: manifestName, bytes: encodeManifest(manifestFiles), contentType: manifestContentType };
-  const registeredDocuments = await mapInBatches(
+  const registeredDocuments = await mapConcurrently(
     [...documents, manifest],
+    entriesAtOnce,
     async ({ path, bytes, contentType, ending }: SignedDocument) => {
       const claims = { contentType, subject: `Package ${id}/${path}`, ...endingClaims(bytes, ending) };
       const { index } = await access.notaryIssuer.register(bytes, claims);

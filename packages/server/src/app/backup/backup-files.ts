@@ -6,6 +6,7 @@ import { dirname, join, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { isMissing } from "@attestry/core/internal/fallback";
 import { makeFolder, syncFolderSync } from "@attestry/files";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import {
   addressLockFileName,
   addressNoteFileName,
@@ -18,7 +19,7 @@ import {
 } from "@attestry/platform/internal/folder";
 import { proxyFileName } from "@attestry/platform/internal/proxy-variables";
 import { readUpTo } from "@attestry/vault/internal/objects";
-import { forEachConcurrently } from "./for-each-concurrently.ts";
+import { filesAtOnce } from "./concurrency.ts";
 import { knownSnapshotsFileName } from "./known-snapshots.ts";
 import { backupSharesFileName } from "./missing-share.ts";
 import { omissionsFileName } from "./omissions.ts";
@@ -124,7 +125,7 @@ export async function storeFiles(folder: string, writer: BackupWriter): Promise<
     await using file = await open(join(folder, path));
     const chunks = new Array<string>(Math.ceil((await file.stat()).size / chunkBytes));
     const isSmall = chunks.length <= maxSmallFileChunks;
-    await forEachConcurrently(chunks.keys(), async (index) => {
+    await mapConcurrently(chunks.keys(), filesAtOnce, async (index) => {
       const content = await readUpTo(file, chunkBytes, index * chunkBytes);
       const name = chunkName(writer.contentIdOf(content), isKeyFile(path));
       if (!(await writer.has(name, isSmall || undefined))) await writer.add(name, content);
@@ -156,7 +157,7 @@ export async function restoreFiles(
   const damage: DamagedChunk[] = [];
   for (const { path, chunks } of files) {
     await using file = await open(preparePath(folder, path), "wx", 0o600);
-    await forEachConcurrently(chunks.entries(), async ([index, name]) => {
+    await mapConcurrently(chunks.entries(), filesAtOnce, async ([index, name]) => {
       const content = await repository.read(name);
       if (content === undefined) return void damage.push({ name, path, offset: index * chunkBytes });
       for (let offset = 0; offset < content.length;)

@@ -5,6 +5,7 @@ import { basename, dirname, join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { AttestryError, encodeHex } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { dataFolder } from "@attestry/platform/internal/data-folder";
 import {
   checkRestoreFinished,
@@ -29,11 +30,11 @@ import { pullSharedKeys } from "../keys/shared/shared-keys.ts";
 import { isDatabase, listBackupFiles, storeFiles } from "./backup-files.ts";
 import type { BackupOptions } from "./backup-options.ts";
 import { checkOutsideDataFolder, checkOutsideObjectStore, isOnOwnDisk } from "./check-location.ts";
+import { filesAtOnce } from "./concurrency.ts";
 import { copyFolder } from "./copy-folder.ts";
 import { createDiskErrorHandler } from "./disk-error.ts";
 import { listErasures } from "./erasures.ts";
 import { acquireFolderLock, acquireScratchLock } from "./folder-lock.ts";
-import { forEachConcurrently } from "./for-each-concurrently.ts";
 import { checkKnownSnapshots, type LocationHealth, rememberSnapshot } from "./known-snapshots.ts";
 import { lockSnapshot } from "./lock-snapshot.ts";
 import { findLostFiles } from "./lost-files.ts";
@@ -271,7 +272,7 @@ async function copyWithObjects(options: BackupOptions, copyPath: string, writer:
     const problems: string[] = [];
     const pendingObjects: string[] = [];
     let storedCount = 0;
-    await forEachConcurrently(listCompleteObjects(copyPath), async (row) => {
+    await mapConcurrently(listCompleteObjects(copyPath), filesAtOnce, async (row) => {
       if (options.defersLargeObjects && (await canFollowLater(row, objects, writer)))
         return void pendingObjects.push(row.id);
       const result = await backUpObject(row, { objects, loadKeys }, writer);

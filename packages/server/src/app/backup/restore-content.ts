@@ -1,11 +1,12 @@
 /** Gives a restored folder the content of its stored files, and repeats the erasures that came after its snapshot. */
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { dataFolder } from "@attestry/platform/internal/data-folder";
 import type { LaterErasure } from "@attestry/platform/internal/folder";
 import { type ObjectsConfig, readVaultConfig } from "@attestry/vault/internal/vault";
 import { chooseObjectStore, type ObjectStoreChoice, type RecordsPlace } from "./choose-object-store.ts";
+import { filesAtOnce } from "./concurrency.ts";
 import { adoptDatabase, type DatabaseState } from "./database/surviving-database.ts";
 import { reapplyKeyErasures, reapplyValueErasures } from "./erasures.ts";
-import { forEachConcurrently } from "./for-each-concurrently.ts";
 import type { SnapshotChoice } from "./increments/read-backup.ts";
 import { describePendingObject, leaveUnfinished, listPendingIds, type PendingObject } from "./pending-objects.ts";
 import type { BackupLocation, BackupRepository } from "./repository/repository.ts";
@@ -78,7 +79,7 @@ async function restoreObjects(
   const erasedRows = listErasedObjects(data);
   const erased: LaterErasure[] = [];
   const problems: string[] = [];
-  await forEachConcurrently(listCompleteObjects(data), async (row) => {
+  await mapConcurrently(listCompleteObjects(data), filesAtOnce, async (row) => {
     if (erasedIds.has(row.id)) {
       erased.push({ object: row.id, subject: row.subject });
       erasedRows.push(row);
@@ -91,7 +92,7 @@ async function restoreObjects(
     }
     onObject?.();
   });
-  if (!keepObjectStore) await forEachConcurrently(erasedRows.map(storageIdOf), objects.remove); // an earlier attempt may have copied them
+  if (!keepObjectStore) await mapConcurrently(erasedRows.map(storageIdOf), filesAtOnce, objects.remove); // an earlier attempt may have copied them
   reapplyKeyErasures(
     data,
     erased.flatMap((erasure) => ("object" in erasure ? erasure.object : [])),

@@ -7,12 +7,13 @@ import { randomBytes } from "node:crypto";
 import { basename, join, posix } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
 import { makeFolder } from "@attestry/files";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { readWriterState } from "@attestry/platform/internal/folder";
 import { version } from "@attestry/platform/internal/system";
 import type { BackupOptions } from "../backup-options.ts";
 import { checkLogExtendsBackup } from "../check-log.ts";
+import { filesAtOnce } from "../concurrency.ts";
 import { acquireFolderLock } from "../folder-lock.ts";
-import { forEachConcurrently } from "../for-each-concurrently.ts";
 import { checkKnownSnapshots } from "../known-snapshots.ts";
 import { checkSharesMounted } from "../missing-share.ts";
 import { type SkippedFile, saveOmissions } from "../omissions.ts";
@@ -259,7 +260,7 @@ async function writeParts(
 ): Promise<string[]> {
   const names: string[] = [];
   try {
-    await forEachConcurrently(spool.listParts(), async ({ isKey, read }) => {
+    await mapConcurrently(spool.listParts(), filesAtOnce, async ({ isKey, read }) => {
       const content = read();
       const name = partName(snapshotNumber, randomBytes(16).toString("hex"), isKey);
       names.push(name);

@@ -1,6 +1,8 @@
 /** Chooses the snapshot and the increments that a restore takes, and says what it cannot read. */
+
 import { AttestryError } from "@attestry/core";
-import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
+import { filesAtOnce } from "../concurrency.ts";
 import {
   type Increment,
   incrementIdOf,
@@ -128,7 +130,7 @@ async function findLongestSnapshot(repository: BackupRepository, newest: Snapsho
 async function readHistory(repository: BackupRepository, snapshot: Snapshot): Promise<History> {
   const numbers = await listIncrementNumbers(repository, snapshot.number);
   const increments = new Array<Increment | undefined>(numbers.at(-1) ?? 0);
-  await forEachConcurrently(numbers, async (number) => {
+  await mapConcurrently(numbers, filesAtOnce, async (number) => {
     increments[number - 1] = await readIncrement(repository, snapshot.number, number);
   });
   return { snapshot, increments };
@@ -158,7 +160,7 @@ async function findUsableIncrements(
 
 async function hasAllParts(repository: BackupRepository, { parts }: Increment): Promise<boolean> {
   let isWhole = true;
-  await forEachConcurrently(parts, async (name) => {
+  await mapConcurrently(parts, filesAtOnce, async (name) => {
     if ((await repository.read(name)) === undefined) isWhole = false;
   });
   return isWhole;

@@ -1,6 +1,7 @@
 /** Adds missing files to a backup, and removes the files that no snapshot needs. */
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import { discardCiphertext } from "@attestry/vault/internal/objects";
-import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { filesAtOnce } from "../concurrency.ts";
 import { readLastIncrement } from "./increment.ts";
 import type { BackupRepository } from "./repository.ts";
 import { listSnapshotNumbers, readSnapshot, type Snapshot, snapshotName } from "./snapshot.ts";
@@ -148,8 +149,9 @@ export async function pruneIncrements(repository: BackupRepository, spared: read
   const oldNames = names.filter((name) => snapshotOf(name) < (numbers[0] ?? 0) && !kept.includes(snapshotOf(name)));
   // Locks end in the order of writing, so after one retained file the thousands of later ones are not tried.
   let isRetained = false;
-  await forEachConcurrently(
+  await mapConcurrently(
     oldNames.sort((a, b) => snapshotOf(a) - snapshotOf(b)),
+    filesAtOnce,
     async (name) => {
       if (!isRetained && !(await discardCiphertext(repository, name))) isRetained = true;
     },

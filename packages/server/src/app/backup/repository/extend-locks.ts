@@ -2,9 +2,11 @@
  * Keeps files locked that later snapshots reuse. A lock with less than half of the storage's period left is extended to
  * a whole period, so a file costs two requests in each half period, and no lock is longer than the operator chose.
  */
+
 import { isAttestryError } from "@attestry/core";
+import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { LockState } from "@attestry/platform/internal/folder";
-import { forEachConcurrently } from "../for-each-concurrently.ts";
+import { filesAtOnce } from "../concurrency.ts";
 import { keyringNames } from "./backup-key.ts";
 import type { StoreLocks } from "./backup-store.ts";
 import { type BackupRepository, isInKeyStore } from "./repository.ts";
@@ -72,7 +74,7 @@ async function extendInStore(
   const dueNames = names.filter((name) => endOf(name) < dueMsOf(name)).sort((a, b) => endOf(a) - endOf(b));
   const absentNames = new Set<string>(); // the snapshot names those among its problems
   let refusalCount = 0;
-  await forEachConcurrently(dueNames, async (name) => {
+  await mapConcurrently(dueNames, filesAtOnce, async (name) => {
     if (refusalCount >= maxRefusals || performance.now() >= deadlineMs) return;
     try {
       const endMs = await locks.extend(name, dueMsOf(name));
