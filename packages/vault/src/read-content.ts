@@ -7,6 +7,7 @@ import { createHash } from "node:crypto";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { createDamagedFileError } from "@attestry/core/internal/damaged-file";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { LRUCache } from "lru-cache";
 import { checkActor } from "./custody-event-logger.ts";
 import { type SegmentSlice, segmentsOfRange } from "./format/segment-geometry.ts";
 import { createSegmentStream } from "./format/segment-stream.ts";
@@ -25,7 +26,9 @@ export function createContentReader(
   deps: VaultDeps,
 ): Pick<Vault, "read" | "export" | "readWithoutLogging" | "isDamaged"> {
   const { eventLogger, lookup, clock } = deps;
-  const recentReads = new Map<string, { readonly readAt: number; readonly loggedEvent: Promise<unknown> }>();
+  const recentReads = new LRUCache<string, { readonly readAt: number; readonly loggedEvent: Promise<unknown> }>({
+    max: maxRecentReads,
+  });
 
   /** When the same access was last recorded, in milliseconds of Unix time; undefined if that was not recently. */
   async function findRecentRead(object: ProvedObject, { who, purpose }: Actor): Promise<number | undefined> {
@@ -54,9 +57,7 @@ export function createContentReader(
       recentReads.set(key, { readAt, loggedEvent });
       return undefined;
     });
-    recentReads.delete(key);
     recentReads.set(key, { readAt: clock(), loggedEvent });
-    if (recentReads.size > maxRecentReads) recentReads.delete(recentReads.keys().next().value ?? "");
     try {
       await loggedEvent;
     } catch (error) {

@@ -1,7 +1,9 @@
 /** The extra checks that access control needs when several notaries share its tables. */
+
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { thumbprintUrisOf } from "@attestry/platform/internal/keys";
+import { LRUCache } from "lru-cache";
 import type { HeadRange } from "../log/head-range.ts";
 import type { NotaryState } from "../log/map/notary-state.ts";
 import type { Notary } from "../notary/notary.ts";
@@ -66,12 +68,11 @@ const abandonAfterMs = { logged: 20_000, unlogged: 3_600_000 };
 
 /** Returns a test of whether a pending action has been pending for too long, measured from the first time it is asked. */
 export function createAbandonedPredicate(): (action: StoredAction, isLogged: boolean) => boolean {
-  const firstSeenAt = new Map<number, number>();
+  const firstSeenAt = new LRUCache<number, number>({ max: 1000 });
   return ({ sequence }, isLogged) => {
     const firstSeen = firstSeenAt.get(sequence) ?? performance.now();
     const isAbandoned = performance.now() - firstSeen > abandonAfterMs[isLogged ? "logged" : "unlogged"];
     firstSeenAt.set(sequence, firstSeen);
-    if (firstSeenAt.size > 1000) firstSeenAt.delete(firstSeenAt.keys().next().value as number);
     return isAbandoned;
   };
 }

@@ -1,4 +1,5 @@
 /** One-time links to the portal, for the holder of the data folder's token. Each works once, within ten minutes. */
+import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { Invitations } from "./invitations.ts";
 import type { PendingRevocations } from "./pending-revocations.ts";
@@ -17,13 +18,12 @@ const maxLocalLinks = 100;
 
 /** Links in memory, for a notary without a shared database. @param now whole seconds of Unix time */
 export function createLocalLinks(now: () => number): SignInLinks {
-  /** When each link ends, by its code's hash; oldest first. */
-  const expiries = new Map<string, number>();
+  /** When each link ends, by its code's hash. */
+  const expiries = new LRUCache<string, number>({ max: maxLocalLinks });
   return {
     create() {
       const code = generateSecret();
-      if (expiries.set(hashSecret(code), now() + ttlSeconds).size > maxLocalLinks)
-        expiries.delete(expiries.keys().next().value as string);
+      expiries.set(hashSecret(code), now() + ttlSeconds);
       return { code, stored: Promise.resolve() };
     },
     async redeem(code) {

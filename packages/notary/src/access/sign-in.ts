@@ -6,6 +6,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { LRUCache } from "lru-cache";
 import type { NotaryIssuer } from "./notary-issuer.ts";
 import type { OpenIdProvider, ProviderIdentity } from "./openid-provider.ts";
 import { localPrincipal } from "./roles.ts";
@@ -74,15 +75,14 @@ export function createSignIn({ providers, links, issuer, now }: SignInDeps): Sig
    * The sign-ins that were completed on this notary. A replay on another notary fails too: the provider refuses a used
    * code.
    */
-  const finishedIds = new Set<string>();
+  const finishedIds = new LRUCache<string, true>({ max: maxFinishedSignIns });
 
   async function consumeState(state: string): Promise<PendingSignIn | undefined> {
     const [text = "", signature, ...rest] = state.split(".");
     if (rest.length > 0 || !(await issuer.isSealed(["sign-in", text], signature))) return undefined;
     const pending = tryParseJson(Buffer.from(text, "base64url"), pendingSignInSchema);
     if (pending === undefined || now() >= pending.until || finishedIds.has(pending.id)) return undefined;
-    if (finishedIds.add(pending.id).size > maxFinishedSignIns)
-      finishedIds.delete(finishedIds.values().next().value as string);
+    finishedIds.set(pending.id, true);
     return pending;
   }
 

@@ -2,10 +2,12 @@
  * Slows repeated failures to sign in (NIST SP 800-53 AC-7). Only the refusal waits. A correct sign-in never does, so
  * nobody can lock out a colleague, not even one who shares their address.
  */
+
 import { setTimeout as sleep } from "node:timers/promises";
 import { isAttestryError } from "@attestry/core";
 import { logSecurityEvent, networkOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
+import { LRUCache } from "lru-cache";
 
 declare module "fastify" {
   interface FastifyContextConfig {
@@ -30,14 +32,11 @@ export interface SlowingDeps {
 
 /** Returns a function that notes a failure, and says how many that address has had in a row. */
 function createFailureCounter(now: () => number): (address: string) => number {
-  /** The address that failed longest ago comes first. */
-  const failures = new Map<string, { readonly count: number; readonly lastAt: number }>();
+  const failures = new LRUCache<string, { readonly count: number; readonly lastAt: number }>({ max: maxAddresses });
   return (address) => {
     const previous = failures.get(address);
     const count = previous !== undefined && now() - previous.lastAt < quietSeconds ? previous.count + 1 : 1;
-    failures.delete(address);
-    if (failures.set(address, { count, lastAt: now() }).size > maxAddresses)
-      failures.delete(failures.keys().next().value as string);
+    failures.set(address, { count, lastAt: now() });
     return count;
   };
 }

@@ -2,6 +2,7 @@
  * Decides which statements the log accepts: signed by an enrolled issuer's key, with claims within bounds, and
  * about something that the issuer may speak for. An entry is permanent, so all checks are made here, before it is appended.
  */
+
 import {
   AttestryError,
   encodeBase64Url,
@@ -15,6 +16,7 @@ import {
   thumbprintUri,
 } from "@attestry/core";
 import { batchCalls } from "@attestry/platform/internal/system";
+import { LRUCache } from "lru-cache";
 import type { CheckEntitled } from "./entitlement.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/check-pool.ts";
@@ -155,7 +157,7 @@ interface CertifiedKey {
 function createCertifiedKeyFinder(
   issuers: Issuers,
 ): (statement: CheckedStatement, bytes: Uint8Array, time: number) => Promise<PublicKey> {
-  const cache = new Map<string, CertifiedKey>();
+  const cache = new LRUCache<string, CertifiedKey>({ max: maxCachedKeys });
 
   async function check(thumbprint: Uint8Array, bytes: Uint8Array, time: number): Promise<CertifiedKey> {
     const chain = await chainOf(thumbprint, bytes, issuers);
@@ -190,7 +192,6 @@ function createCertifiedKeyFinder(
     if (key === undefined || time < key.notBefore || time > key.notAfter || root?.revoked !== undefined) {
       key = await check(statement.key.thumbprint, bytes, time);
       cache.set(id, key);
-      if (cache.size > maxCachedKeys) cache.delete(cache.keys().next().value as string);
     }
     const rootIssuerName = issuers.find(key.rootId)?.issuer ?? statement.issuer;
     if (rootIssuerName !== statement.issuer || !key.names.includes(rootIssuerName))

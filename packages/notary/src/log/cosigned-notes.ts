@@ -1,4 +1,5 @@
 /** Checks stored cosigned checkpoints. Signatures that were damaged in storage are left out of proofs. */
+
 import {
   checkNote,
   encodeHex,
@@ -13,6 +14,7 @@ import {
   type VerifierKey,
 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { HeadSigner } from "./head-signer.ts";
 import type { SignedHead } from "./store/log-store.ts";
@@ -35,18 +37,17 @@ export function createNoteSanitizer(
   options: NoteSanitizerOptions,
 ): (head: SignedHead, storedNote: Uint8Array) => Promise<Uint8Array> {
   const { signer, getWitnessKeys, logger } = options;
-  const validNoteIds = new Set<string>();
+  const validNoteIds = new LRUCache<string, true>({ max: maxCachedNotes });
 
   return async (head, storedNote) => {
     const note = ifValid(() => parseNote(storedNote));
     const cosignatures: NoteSignature[] = [];
     if (note?.text === signer.checkpointTextOf(head)) {
       const id = encodeHex(sha256(storedNote));
-      if (validNoteIds.has(id)) return storedNote;
+      if (validNoteIds.get(id)) return storedNote;
       const invalidSignatures = await findInvalidSignatures(note, [...signer.verifierKeys, ...getWitnessKeys()]);
       if (invalidSignatures.length === 0 && signer.verifierKeys.every((key) => isSignedWith(note, key))) {
-        if (validNoteIds.size >= maxCachedNotes) validNoteIds.clear();
-        validNoteIds.add(id);
+        validNoteIds.set(id, true);
         return storedNote;
       }
       const isOwn = ({ name }: NoteSignature): boolean => name === signer.verifierKeys[0].name;

@@ -3,6 +3,7 @@
  * without the old keys, which need not be kept. Cosignatures, anchors and time stamps cover the tree and not the log's
  * signatures, so they stay as they are.
  */
+
 import {
   AttestryError,
   checkConsistency,
@@ -12,6 +13,7 @@ import {
   type KeyChange,
   parseNote,
 } from "@attestry/core";
+import { LRUCache } from "lru-cache";
 import type { HeadSigner } from "./head-signer.ts";
 import type { LogReader } from "./log-reader.ts";
 import type { CurrentHead, SignedHead } from "./store/log-store.ts";
@@ -35,7 +37,7 @@ const maxCachedHeads = 256;
 
 export function createHeadResigner(signer: HeadSigner, reader: LogReader): HeadResigner {
   const lastChange = signer.keyChanges.at(-1);
-  const cache = new Map<number, Promise<CurrentHead>>(); // by size
+  const cache = new LRUCache<number, Promise<CurrentHead>>({ max: maxCachedHeads }); // by size
 
   async function sign(head: SignedHead): Promise<CurrentHead> {
     const { size, rootHash } = lastChange as KeyChange;
@@ -57,7 +59,6 @@ export function createHeadResigner(signer: HeadSigner, reader: LogReader): HeadR
     resign(head) {
       const cached = cache.get(head.size);
       if (cached !== undefined) return cached;
-      if (cache.size >= maxCachedHeads) cache.clear();
       const signing = sign(head);
       cache.set(head.size, signing);
       signing.catch(() => cache.delete(head.size)); // harmless: awaited elsewhere

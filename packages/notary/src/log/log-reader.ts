@@ -2,6 +2,7 @@
  * Proofs and tiles from a store. The inner nodes of a tile are computed on first use and cached, so the proofs of a
  * batch share the work (RFC 9162 §2.1.3, §2.1.4; C2SP tlog-tiles v0.1.0).
  */
+
 import {
   AttestryError,
   fullWidth,
@@ -11,6 +12,7 @@ import {
   type ReadNode,
   tileWidth,
 } from "@attestry/core";
+import { LRUCache } from "lru-cache";
 import type { LogStore } from "./store/log-store.ts";
 
 export interface LogReader {
@@ -33,15 +35,14 @@ export type TileSource = Pick<LogStore, "readTile" | "readEntries">;
  * that the tree does not have, and with FATAL_CORRUPT when a stored tile is missing.
  */
 export function createLogReader(store: TileSource, cacheSize = 256): LogReader {
-  const cache = new Map<string, HashedTile>();
+  const cache = new LRUCache<string, HashedTile>({ max: cacheSize });
 
   async function loadTile(level: number, index: number, width: number): Promise<HashedTile> {
     const key = `${level}/${index}`;
     const cached = cache.get(key);
     cache.delete(key);
     const tile = cached !== undefined && cached.width >= width ? cached : await readTile(level, index, width, cached);
-    cache.set(key, tile); // a Map iterates in insertion order, so the first key is the least recently used
-    if (cache.size > cacheSize) cache.delete(cache.keys().next().value as string);
+    cache.set(key, tile);
     return tile;
   }
 

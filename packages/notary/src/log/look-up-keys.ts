@@ -2,7 +2,9 @@
  * The keys of the search index: 8 bytes each for an entry's file hash, issuer, subject and related entry. Short keys
  * can collide, so a search reads each entry and compares the full value.
  */
+
 import { concatBytes, encodeUtf8, type StatementClaims, sha256 } from "@attestry/core/statement";
+import { LRUCache } from "lru-cache";
 import { lookUpKeyBytes } from "./store/log-store.ts";
 
 /** All keys of an entry. The order is fixed, since the audit derives them again. */
@@ -33,14 +35,13 @@ export function subjectKey(subject: string): Uint8Array {
   return hashedKey(1, encodeUtf8(subject));
 }
 
-const issuerKeys = new Map<string, Uint8Array>();
+const issuerKeys = new LRUCache<string, Uint8Array>({ max: 1000 });
 
 /** Cached: a notary has few issuers, with many statements each. */
 export function issuerKey(issuer: string): Uint8Array {
   let key = issuerKeys.get(issuer);
   if (key === undefined) {
     key = hashedKey(0, encodeUtf8(issuer));
-    if (issuerKeys.size >= 1000) issuerKeys.clear();
     issuerKeys.set(issuer, key);
   }
   return key;

@@ -2,8 +2,10 @@
  * The entries and times that the notary serves. Each is proved against the head that this process trusts, so an edited
  * row is refused, and never shown.
  */
+
 import { AttestryError, checkInclusion, entryHashes, isAttestryError, leafHash, type Statement } from "@attestry/core";
 import { issuerId, laterEntriesKey, laterIssuersKey, parseEntryList, parseIssuerList } from "@attestry/core/map";
+import { LRUCache } from "lru-cache";
 import { type FoundEntry, parseStoredEntry } from "./find-entries.ts";
 import type { HeadVerifier } from "./head-signer.ts";
 import type { LogReader } from "./log-reader.ts";
@@ -39,7 +41,7 @@ const maxCachedHeads = 4096;
 
 export function createProvedEntries(options: ProvedEntriesOptions): ProvedEntries {
   const { store, reader, signer, logState, head } = options;
-  const checkedHeads = new Map<number, SignedHead>(); // by size
+  const checkedHeads = new LRUCache<number, SignedHead>({ max: maxCachedHeads }); // by size
 
   /** Whether the log has that many entries, counting those that other notaries of its database wrote. */
   async function hasSize(size: number): Promise<boolean> {
@@ -76,7 +78,6 @@ export function createProvedEntries(options: ProvedEntriesOptions): ProvedEntrie
     if (cachedHead !== undefined && isSameRow(cachedHead, storedHead)) return cachedHead;
     await signer.check(storedHead);
     if (!(await hasSize(storedHead.size)) || !(await isTreePrefix(options, storedHead, head()))) return undefined;
-    if (checkedHeads.size >= maxCachedHeads) checkedHeads.clear();
     checkedHeads.set(storedHead.size, storedHead);
     return storedHead;
   }

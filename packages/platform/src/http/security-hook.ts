@@ -1,6 +1,8 @@
 /** Writes requests' sign-ins and refusals to the security log. */
+
 import { isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
+import { LRUCache } from "lru-cache";
 import type { SecurityEvent, SecurityLog } from "./security-log.ts";
 
 declare module "fastify" {
@@ -18,14 +20,13 @@ const maxTrackedUses = 10_000;
 
 /** Register it after the access hook and before the routes. */
 export function addSecurityHook(app: FastifyInstance, log: SecurityLog): void {
-  const lastLoggedAt = new Map<string, number>();
+  const lastLoggedAt = new LRUCache<string, number>({ max: maxTrackedUses });
   app.decorate("securityLog", log);
   app.addHook("onRequest", (request, _reply, done) => {
     const { principal } = request;
     if (principal === undefined || !["token", "certificate", "local"].includes(principal.kind)) return done();
     const useKey = `${request.ip} ${principal.name}`;
     if (performance.now() - (lastLoggedAt.get(useKey) ?? -logIntervalMs) >= logIntervalMs) {
-      if (lastLoggedAt.size >= maxTrackedUses) lastLoggedAt.clear();
       lastLoggedAt.set(useKey, performance.now());
       logSecurityEvent(request, { event: "authenticated", kind: principal.kind, roles: [...principal.roles] });
     }

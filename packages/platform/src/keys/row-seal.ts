@@ -2,6 +2,7 @@
  * Seals of rows that have no entry in the log, such as sessions, uploads and subscriptions. A seal is the signature of
  * a key of the notary over the row's content. It shows that the notary wrote the row, not that the row is the newest.
  */
+
 import {
   type CborValue,
   decodeBase64Url,
@@ -14,7 +15,8 @@ import {
   sha256,
   verifySignature,
 } from "@attestry/core";
-import { type BoundedCache, createBoundedCache } from "../system/bounded-cache.ts";
+import type { LRUCache } from "lru-cache";
+import { createBoundedCache } from "../system/bounded-cache.ts";
 
 /** The kind of row, then its fields. */
 export type SealedContent = readonly [kind: string, ...fields: (CborValue | undefined)[]];
@@ -30,7 +32,7 @@ const maxCachedSeals = 1024;
 /** @param keys the notary's own, including earlier ones */
 export function createSealCheck(
   keys: readonly PublicKey[],
-  validSeals: BoundedCache<true> = createBoundedCache(maxCachedSeals),
+  validSeals: LRUCache<string, true> = createBoundedCache(maxCachedSeals),
 ): SealCheck {
   return async (content, seal) => {
     if (!seal) return false;

@@ -4,7 +4,9 @@
  * oldest version of its name, and is read by that version's id. Replacing a file deletes its earlier versions, which a
  * lock refuses.
  */
+
 import { AttestryError, equalBytes, isAttestryError } from "@attestry/core";
+import { LRUCache } from "lru-cache";
 import type { Bucket } from "./bucket.ts";
 import type { BucketListOptions, ListedObject } from "./bucket-listing.ts";
 
@@ -43,11 +45,10 @@ export function createNotErasedError(name: string): AttestryError {
 
 export function createOriginalVersions(bucket: Bucket, maxCachedVersions = 20_000): OriginalVersions {
   // A version stays the oldest until it is deleted, so a cached id is either right or not found.
-  const versionCache = new Map<string, string | undefined>();
+  const versionCache = new LRUCache<string, { readonly versionId: string | undefined }>({ max: maxCachedVersions });
 
   function cacheVersion(name: string, versionId: string | undefined): void {
-    if (versionCache.size >= maxCachedVersions) versionCache.clear();
-    versionCache.set(name, versionId);
+    versionCache.set(name, { versionId });
   }
 
   function historyOf(name: string, versions: readonly ListedObject[]): VersionHistory {
@@ -83,11 +84,11 @@ export function createOriginalVersions(bucket: Bucket, maxCachedVersions = 20_00
   return {
     listHistories,
     findHistory: findHistoryOf,
-    findOriginal: async (name) =>
-      versionCache.has(name) ? { versionId: versionCache.get(name) } : (await findHistoryOf(name))?.original,
+    findOriginal: async (name) => versionCache.get(name) ?? (await findHistoryOf(name))?.original,
     erase,
     async read(name, findHistory = () => findHistoryOf(name)) {
-      const cachedFile = versionCache.has(name) ? await bucket.get(name, versionCache.get(name)) : undefined;
+      const cached = versionCache.get(name);
+      const cachedFile = cached && (await bucket.get(name, cached.versionId));
       if (cachedFile !== undefined) return cachedFile.bytes;
       versionCache.delete(name);
       const original = (await findHistory())?.original;

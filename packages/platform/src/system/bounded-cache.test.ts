@@ -1,17 +1,16 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createBoundedCache } from "./bounded-cache.ts";
+import { createBoundedCache, limitCachesForTest } from "./bounded-cache.ts";
 
-test("the cache keeps the newest value of what is in use, and drops the rest", () => {
-  const cache = createBoundedCache<number>(8);
-  cache.set("used", -1);
-  cache.set("unused", -1);
-  for (let value = 0; value < 100; value++) {
-    cache.set(String(value), value);
-    if (value === 50) cache.set("used", 50);
-    assert.deepEqual([cache.get(String(value)), cache.get("used")], [value, value < 50 ? -1 : 50]);
-  }
-  assert.deepEqual([cache.get("unused"), cache.get("90")], [undefined, undefined]);
-  cache.delete("used");
-  assert.equal(cache.get("used"), undefined);
+test("a value that is larger than the cache is kept, in place of all others", () => {
+  const cache = createBoundedCache<number>(8, (size) => size);
+  cache.set("small", 1).set("large", 100);
+  assert.deepEqual([...cache.keys()], ["large"]);
+});
+
+test("a test can shrink a cache that already exists", () => {
+  const cache = createBoundedCache<number>(1000, (size) => size);
+  using _limit = limitCachesForTest(2);
+  cache.set("a", 1).set("b", 1).set("c", 1).set("large", 3);
+  assert.deepEqual([...cache.keys()], ["c", "b"]);
 });

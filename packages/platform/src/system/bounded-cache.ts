@@ -1,15 +1,10 @@
-/** A cache that keeps the most recently used entries, for work that is repeated thousands of times a second. */
-
-export interface BoundedCache<Value> {
-  get(key: string): Value | undefined;
-  set(key: string, value: Value): void;
-  delete(key: string): void;
-}
+/** A cache of stored data. Tests can shrink it, to show that no request depends on all data fitting into it. */
+import { LRUCache } from "lru-cache";
 
 let sizeCeiling = Number.POSITIVE_INFINITY;
 
 /**
- * Lowers the limit of every cache of this process, so that a test can outgrow them with little data. A single value above
+ * Lowers the limit of every such cache, so that a test can outgrow them with little data. A single value above
  * the limit is then not kept at all, as if other requests had displaced it.
  */
 export function limitCachesForTest(maxSize: number): Disposable {
@@ -22,46 +17,15 @@ export function limitCachesForTest(maxSize: number): Disposable {
 }
 
 /**
- * Holds entries up to a total of `maxSize`. It drops the older half at once, which costs less than keeping the entries in
- * order.
+ * Holds the most recently used entries, up to a total of `maxSize`. A larger value displaces all others.
  * @param sizeOf by default each entry counts as one. A value's size must not change while it is in the cache.
  */
-export function createBoundedCache<Value>(
+export function createBoundedCache<Value extends NonNullable<unknown>>(
   maxSize: number,
   sizeOf: (value: Value) => number = () => 1,
-): BoundedCache<Value> {
-  let newer = new Map<string, Value>();
-  let older = new Map<string, Value>();
-  let newerSize = 0;
-
-  function deleteNewer(key: string): void {
-    const value = newer.get(key);
-    if (value !== undefined && newer.delete(key)) newerSize -= sizeOf(value);
-  }
-
-  function set(key: string, value: Value): void {
-    deleteNewer(key);
-    if (sizeOf(value) > sizeCeiling) return;
-    newer.set(key, value);
-    newerSize += sizeOf(value);
-    if (newerSize < Math.min(maxSize, sizeCeiling) / 2) return;
-    older = newer;
-    newer = new Map();
-    newerSize = 0;
-  }
-
-  return {
-    set,
-    get(key) {
-      const recentValue = newer.get(key);
-      if (recentValue !== undefined) return recentValue;
-      const value = older.get(key);
-      if (value !== undefined) set(key, value);
-      return value;
-    },
-    delete(key) {
-      deleteNewer(key);
-      older.delete(key);
-    },
-  };
+): LRUCache<string, Value> {
+  // The limit of an LRUCache is fixed, so a test makes the values count for more instead.
+  const sizeCalculation = (value: Value): number =>
+    Math.min(sizeOf(value), maxSize) * Math.max(1, Math.floor(maxSize / sizeCeiling));
+  return new LRUCache({ maxSize, sizeCalculation });
 }

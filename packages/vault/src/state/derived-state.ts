@@ -1,8 +1,10 @@
 /** The vault's objects as the log describes them. For an audit or a repair, events count wherever they are stored. */
+
 import { type CustodyEvent, encodeHex, parseCustodyEvent, sha256 } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { type CollectionSources, memoizeBySources } from "@attestry/notary/internal/collections";
 import type { Tables } from "@attestry/platform/internal/db";
+import { LRUCache } from "lru-cache";
 import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { createSqlCatalogue } from "../catalogue/sql-catalogue.ts";
@@ -80,7 +82,7 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
       findEvent(index, (await sources.notaryState.log.readEntry(index)).statement.digest);
     const histories = liveState?.histories ?? createCustodyHistories({ notaryState: sources.notaryState }, findEvent);
     const damagedHistories = new Map<string, SubjectHistory>();
-    const entriesById = new Map<string, readonly number[]>();
+    const entriesById = new LRUCache<string, readonly number[]>({ max: cacheSize });
 
     async function readSubjectHistory(subject: string): Promise<SubjectHistory> {
       const history = damagedHistories.get(subject) ?? (await histories.readPartial(subject));
@@ -129,7 +131,6 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
       readSubjectHistory,
       readObjectHistory,
       async findEntryIndex(id, sequence) {
-        if (entriesById.size > cacheSize) entriesById.clear();
         if (entriesById.get(id)?.[sequence] === undefined)
           entriesById.set(id, (await readObjectHistory(id)).history?.entryIndexes ?? []);
         return entriesById.get(id)?.[sequence];

@@ -1,10 +1,12 @@
 /** Finds the exports in a feed's folder: the folder itself if it has the first table, or else each folder in it. */
+
 import { hash } from "node:crypto";
 import { accessSync, constants, existsSync, lstatSync, readdirSync, realpathSync, type Stats } from "node:fs";
 import { basename, join, resolve, sep } from "node:path";
 import { AttestryError } from "@attestry/core";
 import type { FeedState } from "@attestry/core/client";
 import { createFileMatcher, dayFormatOf, type FeedMapping, findTableFiles, sortNaturally } from "@attestry/intake/feed";
+import { LRUCache } from "lru-cache";
 import type { Unread } from "./export-source.ts";
 import { walkFolder } from "./folder-files.ts";
 import { findNamedDay, withoutDigits } from "./named-day.ts";
@@ -98,8 +100,10 @@ const toMappedFile = (path: string, { size, mtimeMs, ctimeMs }: Stats): MappedFi
 });
 
 /** The folders are looked into each minute, and may keep years of archives. */
-const tablesByArchive = new Map<string, readonly MappedFile[] | Unread["code"]>();
-const maxKnownArchives = 50_000;
+const tablesByArchive = new LRUCache<string, readonly MappedFile[] | Unread["code"]>({
+  maxSize: 50_000,
+  sizeCalculation: () => 1,
+});
 
 function listArchivedTables(folder: string, archive: MappedFile, mapping: FeedMapping) {
   const key = hash(
@@ -115,7 +119,6 @@ function listArchivedTables(folder: string, archive: MappedFile, mapping: FeedMa
         .filter(({ path }) => isTable(path))
         .map(({ path, entry }) => ({ ...archive, path, size: entry.header.length, archive: archive.path }))
     : files;
-  if (tablesByArchive.size >= maxKnownArchives) tablesByArchive.clear();
   // A fault of the disk may pass.
   if (tables !== "archive_damaged") tablesByArchive.set(key, tables);
   return tables;

@@ -1,9 +1,11 @@
 /** Keeps archives until they end. They are encrypted, since their papers name exhibits and people. */
+
 import { promisify } from "node:util";
 import { deflateRaw, inflateRaw } from "node:zlib";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { accessSchema, decryptWithSecret, encryptWithSecret } from "@attestry/notary/internal/access";
 import { createSealedStore } from "@attestry/notary/internal/collections";
+import { LRUCache } from "lru-cache";
 import { packageRows } from "../disclosure-collections.ts";
 import { type DisclosureDeps, deriveDisclosureSecret } from "../disclosure-deps.ts";
 import type { Archive } from "./archive.ts";
@@ -31,14 +33,15 @@ const disclosureKinds = ["disclosure", "passkey"];
 export function createArchiveStore(deps: DisclosureDeps): ArchiveStore {
   const { access, now } = deps;
   const rows = createSealedStore(packageRows, access.sources);
-  const cache = new Map<string, { readonly archive: Archive; readonly expiresAt: number }>();
+  const cache = new LRUCache<string, { readonly archive: Archive; readonly expiresAt: number }>({
+    max: maxCachedArchives,
+  });
 
   async function load(kind: ArchiveKind, id: string): Promise<void> {
     const [row] = await rows.find({ id, kind });
     if (row === undefined) return;
     const stored = JSON.parse(decryptWithSecret(deriveDisclosureSecret(deps, "papers", id), row.content));
     const frame = await promisify(inflateRaw)(Buffer.from(stored.frame, "base64"));
-    if (cache.size >= maxCachedArchives) cache.delete(cache.keys().next().value ?? "");
     cache.set(`${kind} ${id}`, { archive: { ...stored, frame }, expiresAt: row.expires_at });
   }
 

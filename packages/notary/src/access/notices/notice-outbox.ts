@@ -2,11 +2,13 @@
  * The queue of outgoing notices. Notices with one subject and recipient are bundled into one message, stored on the
  * disk, and sent again until the receiver accepts them. A crash can repeat a message; it does not lose one.
  */
+
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { v } from "@attestry/core/internal/schema";
 import { msPerDay } from "@attestry/core/internal/units";
 import { backOff } from "@attestry/core/retry";
 import { createJsonSaver, readSavedJson } from "@attestry/platform/internal/system";
+import { LRUCache } from "lru-cache";
 import type { Logger } from "pino";
 import type { NoticeChannel, NoticeMessage } from "./notice-channels.ts";
 
@@ -102,7 +104,7 @@ export function loadNoticeOutbox({ path, delays = defaultDelays, logger, deliver
   let lastSave: Promise<void> = Promise.resolve();
   let isClosed = false;
   /** Recently queued lines, each prefixed with its bundle's key, so that `adopt` can skip them. */
-  const recentLines = new Set<string>();
+  const recentLines = new LRUCache<string, true>({ max: maxRecentLines });
 
   const store = {
     takeDueItems: () => [...queues].filter(([, { dueAt }]) => dueAt <= performance.now()),
@@ -112,9 +114,7 @@ export function loadNoticeOutbox({ path, delays = defaultDelays, logger, deliver
 
   function enqueue(bundle: NoticeBundle): void {
     const key = keyOf(bundle);
-    for (const line of bundle.lines)
-      if (recentLines.add(key + line).size > maxRecentLines)
-        recentLines.delete(recentLines.values().next().value as string);
+    for (const line of bundle.lines) recentLines.set(key + line, true);
     const queue = queues.get(key) ?? { failures: 0, dueAt: performance.now() + delays.gatherDelayMs };
     sender.wake(delays.gatherDelayMs);
     queues.set(key, queue);

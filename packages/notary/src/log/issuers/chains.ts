@@ -1,5 +1,7 @@
 /** Stored certificate chains. The log has only the hash of the first certificate; signatures tie the others to an enrolled root. */
+
 import { encodeHex, equalBytes, isAttestryError, type Statement, sha256 } from "@attestry/core";
+import { LRUCache } from "lru-cache";
 import type { MismatchTracker } from "../map/mismatches.ts";
 import { describeStoredItem } from "../map/stored-item.ts";
 import type { Issuer } from "./issuer-store.ts";
@@ -53,7 +55,7 @@ export function createChainReader(
   issuers: Pick<Issuers, "readChain" | "list">,
   mismatches: MismatchTracker,
 ): (statement: Statement) => Promise<CertificateChain | undefined> {
-  const validChains = new Map<string, CertificateChain>();
+  const validChains = new LRUCache<string, CertificateChain>({ max: maxCachedChains });
   return async (statement) => {
     const { thumbprint } = statement.key;
     const item = chainItemOf(thumbprint);
@@ -66,7 +68,6 @@ export function createChainReader(
       return undefined;
     }
     mismatches.clear(item);
-    if (validChains.size >= maxCachedChains) validChains.clear();
     validChains.set(item.id, chain);
     return chain;
   };

@@ -19,6 +19,7 @@ import {
   sha256,
   verifySignature,
 } from "@attestry/core/statement";
+import { LRUCache } from "lru-cache";
 import { lookUpKeys } from "../look-up-keys.ts";
 import type { AdmittedEntry } from "../store/log-store.ts";
 
@@ -51,14 +52,13 @@ export interface KnownKeys {
 
 const maxKnownKeys = 10_000;
 
-/** Drops the oldest keys when there are too many. */
+/** Drops the least recently used keys when there are too many. */
 export function createKnownKeys(): KnownKeys {
-  const keysByThumbprint = new Map<string, readonly [Uint8Array, PublicKey]>();
+  const keysByThumbprint = new LRUCache<string, readonly [Uint8Array, PublicKey]>({ max: maxKnownKeys });
   return {
     get: (thumbprint) => keysByThumbprint.get(encodeHex(thumbprint))?.[1],
     add(thumbprint: Uint8Array, key: PublicKey): void {
       keysByThumbprint.set(encodeHex(thumbprint), [Uint8Array.from(thumbprint), key]);
-      if (keysByThumbprint.size > maxKnownKeys) keysByThumbprint.delete(keysByThumbprint.keys().next().value as string);
     },
     list: () => [...keysByThumbprint.values()],
   };

@@ -1,4 +1,5 @@
 /** Checks a stored anchor or time stamp by itself: its encoding, hashes and signatures, without a trust file. */
+
 import {
   AttestryError,
   checkAnchor,
@@ -12,6 +13,7 @@ import {
 } from "@attestry/core";
 import type { Imprint, TimeStamp } from "@attestry/core/timestamp";
 import type { AnchorRecord } from "@attestry/ledger";
+import { LRUCache } from "lru-cache";
 import { isNameOfOtherChain } from "./evm/stored-ledger-name.ts";
 
 /** The part of a record that is checked. */
@@ -75,13 +77,12 @@ const maxCachedProofs = 10_000;
 
 /** Returns a version of `checkStoredProof` that remembers valid proofs, so that each is checked only once. */
 export function createProofCheck(): (record: StoredProof) => Promise<void> {
-  const validProofIds = new Set<string>();
+  const validProofIds = new LRUCache<string, true>({ max: maxCachedProofs });
   return async (record) => {
     const { ledger, kind, origin, size, rootHash, place, proof = new Uint8Array() } = record;
     const id = JSON.stringify([ledger, kind, origin, size, encodeHex(rootHash), place, encodeHex(sha256(proof))]);
-    if (validProofIds.has(id)) return;
+    if (validProofIds.get(id)) return;
     await checkStoredProof(record);
-    if (validProofIds.size >= maxCachedProofs) validProofIds.clear();
-    validProofIds.add(id);
+    validProofIds.set(id, true);
   };
 }

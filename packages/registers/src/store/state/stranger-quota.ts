@@ -3,10 +3,12 @@
  * per IP network, and each network has a reserved quota. None applies to an official or to somebody with a right in the
  * record. The counts are this process's own, and are reset when it restarts.
  */
+
 import { isAttestryError } from "@attestry/core";
 import { secondsPerDay } from "@attestry/core/internal/units";
 import { createRateLimiter, networkOf, type RateLimiter } from "@attestry/platform/internal/http";
 import { isLoopback } from "@attestry/platform/internal/system";
+import { LRUCache } from "lru-cache";
 import { unsignedTtlSeconds } from "./application-state.ts";
 
 const KiB = 1024;
@@ -137,7 +139,8 @@ export function createStrangerQuota(now: () => number, limits: StrangerLimits = 
   const mailLimiter = createDailyLimiter(limits.dailyMailsPerNetwork);
   const documentLimiter = createDailyLimiter(limits.dailyDocumentBytes);
   const networkDocumentLimiter = createDailyLimiter(limits.dailyDocumentBytesPerNetwork);
-  const objectors = new Set<string>();
+  // With `max`, the cache would reserve its whole memory at once.
+  const objectors = new LRUCache<string, true>({ maxSize: maxObjectors, sizeCalculation: () => 1 });
   let totalBytes = 0;
   /** The total after the last deletion. It may be above the limit, since reserved quotas are never deleted. */
   let protectedBytes = 0;
@@ -204,8 +207,9 @@ export function createStrangerQuota(now: () => number, limits: StrangerLimits = 
     },
     countObjection(application, address) {
       const key = `${keyOf(application)} ${quotaNetworkOf(address)}`;
-      if (objectors.size >= maxObjectors) objectors.delete(objectors.values().next().value as string);
-      return objectors.size < objectors.add(key).size;
+      if (objectors.has(key)) return false;
+      objectors.set(key, true);
+      return true;
     },
   };
 }
