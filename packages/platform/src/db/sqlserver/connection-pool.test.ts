@@ -12,7 +12,7 @@ interface Counted {
 
 /** A pool over connections that do nothing; `failing` decides whether each attempt to connect fails. */
 function counted(
-  options: { acquireTimeoutMs?: number; idleTimeoutMs?: number } = {},
+  options: { queueTimeoutMs?: number; idleTimeoutMs?: number } = {},
   failing: () => boolean = () => false,
 ): Counted {
   const count = { opened: 0, open: 0, most: 0 };
@@ -40,7 +40,8 @@ function counted(
     pool: createConnectionPool({
       connect,
       maxConnections: 3,
-      acquireTimeoutMs: 5000,
+      connectTimeoutMs: 60_000,
+      queueTimeoutMs: 60_000,
       idleTimeoutMs: 60_000,
       ...options,
     }),
@@ -72,12 +73,21 @@ test("a connection that cannot be opened does not block the queue", async () => 
 });
 
 test("waiting too long is an error, and frees the place in the queue", async () => {
-  const { pool, count } = counted({ acquireTimeoutMs: 20 });
+  const { pool, count } = counted({ queueTimeoutMs: 20 });
   const taken = await Promise.all([pool.acquire(), pool.acquire(), pool.acquire()]);
   await assert.rejects(pool.acquire(), refusal("UNAVAILABLE_STORAGE"));
   for (const connection of taken) pool.release(connection, true);
   await Promise.all([use(pool), use(pool), use(pool)]);
   assert.equal(count.opened, 3);
+  await pool.close();
+});
+
+test("a caller that is not queued waits for a slow login, as during a failover", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const { pool } = counted({ queueTimeoutMs: 20 });
+  const acquiring = pool.acquire();
+  t.mock.timers.tick(30_000);
+  pool.release(await acquiring, true);
   await pool.close();
 });
 

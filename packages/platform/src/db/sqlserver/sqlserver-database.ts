@@ -40,7 +40,8 @@ export async function openDatabase(
       failover,
     ),
     maxConnections: poolSize,
-    acquireTimeoutMs: timeoutsMs.connect,
+    connectTimeoutMs: failoverTimeoutMs + timeoutsMs.connect + timeoutsMs.request,
+    queueTimeoutMs: timeoutsMs.connect,
     idleTimeoutMs: 30_000,
   });
   const close = (): Promise<void> => {
