@@ -22,7 +22,7 @@ export async function startOutgoingProxy(t: TestContext): Promise<OutgoingProxy>
   const server = createServer((incoming, answer) => {
     const { hostname, pathname, search } = new URL(incoming.url ?? "");
     const refusal = findRefusal(incoming, hostname);
-    if (refusal !== undefined) return void answer.writeHead(refusal).end();
+    if (refusal !== undefined) return void answer.writeHead(refusal).end("<h1>Access denied</h1>");
     const { method, headers } = incoming;
     const options = { host: "127.0.0.1", port: portByName.get(hostname), path: pathname + search, method, headers };
     const onward = request(options, (response) =>

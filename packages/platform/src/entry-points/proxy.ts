@@ -1,4 +1,4 @@
 /** Requests through an outgoing proxy. */
 
-export { fetchThroughProxy, ProxyError } from "../proxy/fetch-through-proxy.ts";
+export { ProxyError } from "../proxy/proxy-error.ts";
 export type { Attempt, ProxyRouter } from "../proxy/proxy-router.ts";

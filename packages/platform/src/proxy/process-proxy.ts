@@ -3,12 +3,12 @@
  * the notary reaches what an operator has named. Addresses that citizens give never go through `fetch`.
  */
 import type { Agent } from "node:http";
-import { getProxyAgent } from "./fetch-through-proxy.ts";
 import { createProxyRouter, type ProxyRouter } from "./proxy-router.ts";
 import { bypassHosts, type ProxyVariables, readProxyVariables } from "./proxy-variables.ts";
 
 let router: ProxyRouter | undefined;
 let fetchDirectly: typeof fetch | undefined;
+const agentByKey = new Map<string, Agent>();
 
 /** Undefined unless `routeRequests` was called. */
 export const getProxyRouter = (): ProxyRouter | undefined => router;
@@ -30,5 +30,10 @@ export function routeRequests(saved?: ProxyVariables): void {
 /** For a request with `node:http` or `node:https`. Undefined if it goes directly. */
 export async function findProxyAgent(url: URL): Promise<Agent | undefined> {
   const proxy = await router?.findProxy(url);
-  return proxy === undefined ? undefined : getProxyAgent(url, proxy);
+  if (proxy === undefined) return undefined;
+  const client =
+    url.protocol === "https:" ? process.getBuiltinModule("node:https") : process.getBuiltinModule("node:http");
+  // The time-out ends a tunnel that does not open, and an idle connection.
+  const options = { proxyEnv: { HTTP_PROXY: proxy, HTTPS_PROXY: proxy }, keepAlive: true, timeout: 30_000 };
+  return agentByKey.getOrInsertComputed(`${url.protocol} ${proxy}`, () => new client.Agent(options));
 }

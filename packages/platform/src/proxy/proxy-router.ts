@@ -1,7 +1,7 @@
 /** Decides for each request whether it goes through the proxy (docs/reference/deployment.md), and remembers how it went. */
 import { findTlsErrorCode } from "@attestry/core/internal/tls-error";
-import { fetchThroughProxy, ProxyError } from "./fetch-through-proxy.ts";
 import { createInsideCheck } from "./inside-hosts.ts";
+import { ProxyError } from "./proxy-error.ts";
 import { findInvalidVariable, hostOf, isExempt, isProxyAddress, type ProxyVariables } from "./proxy-variables.ts";
 
 /** The last request to an address. */
@@ -24,6 +24,8 @@ export interface ProxyRouter {
   /** The proxy's address, with its password. Undefined for a direct request. */
   findProxy(url: URL): Promise<string | undefined>;
   readonly fetch: typeof fetch;
+  /** As `fetch`, through a proxy that `findProxy` gave. The request is not remembered. */
+  fetchThrough(proxy: string, input: string | URL | Request, init?: RequestInit): Promise<Response>;
   /** Remembers how a request goes that was not made with `fetch`. */
   observe(url: URL, proxy: string | undefined, request: Promise<Response>): Promise<Response>;
   /** Those of the last hour to outside addresses that NO_PROXY does not name. */
@@ -31,7 +33,6 @@ export interface ProxyRouter {
 }
 
 const maxAttemptAgeMs = 3_600_000;
-const maxRedirects = 20;
 
 export function createProxyRouter(variables: ProxyVariables | undefined, fetchDirectly: typeof fetch): ProxyRouter {
   const isInside = createInsideCheck();
@@ -55,51 +56,33 @@ export function createProxyRouter(variables: ProxyVariables | undefined, fetchDi
       const proxyHost = proxy && new URL(proxy).host;
       attemptByOrigin.set(url.origin, { url, proxyHost, outcome, status, wasReached, timeMs: performance.now() });
     }
+    const isFromServer = proxy === undefined || url.protocol === "https:";
+    const rememberAnswer = (answer: Response): void =>
+      remember(isFromServer ? "reached" : judgePlainAnswer(answer, method), answer.status);
     try {
       const response = await request;
-      const isFromServer = proxy === undefined || url.protocol === "https:";
-      remember(isFromServer ? "reached" : judgePlainAnswer(response, method), response.status);
+      rememberAnswer(response);
       return response;
     } catch (error) {
       const { name, cause } = error as Error;
       if (cause instanceof ProxyError) remember(outcomeOf(cause.status), cause.status);
+      else if (cause instanceof Error && cause.message === "unexpected redirect")
+        rememberAnswer(Response.redirect(url));
       else if (name !== "AbortError" && (proxy !== undefined || findTlsErrorCode(error) === undefined))
         remember("failed");
       throw error;
     }
   }
 
-  async function routeFetch(
-    input: string | URL | Request,
-    init: RequestInit | undefined,
-    redirectCount: number,
-  ): Promise<Response> {
+  const fetchThrough: ProxyRouter["fetchThrough"] = async (proxy, input, init) =>
+    (await import("./fetch-through-proxy.ts")).fetchThroughProxy(input, init, { proxy, findProxy, fetchDirectly });
+
+  async function routeFetch(input: string | URL | Request, init?: RequestInit): Promise<Response> {
     const url = URL.parse(input instanceof Request ? input.url : input);
     if (url === null || !/^https?:$/.test(url.protocol)) return fetchDirectly(input, init);
     const proxy = variables && (await findProxy(url));
-    if (proxy === undefined) return observe(url, proxy, fetchDirectly(input, init));
-    const request = new Request(input, init);
-    const { method, headers, redirect } = request;
-    const signal = init?.signal ?? request.signal;
-    const body = request.body === null ? undefined : await request.bytes();
-    const response = await observe(
-      url,
-      proxy,
-      fetchThroughProxy({ url, method, headers, body, signal }, proxy),
-      method,
-    );
-    const location = [301, 302, 303, 307, 308].includes(response.status) && response.headers.get("location");
-    if (!location || redirect === "manual") return response;
-
-    // Fetch Standard, "HTTP-redirect fetch"
-    await response.body?.cancel();
-    const next = new URL(location, url);
-    if (redirect === "error" || redirectCount >= maxRedirects || !/^https?:$/.test(next.protocol))
-      throw new TypeError("fetch failed", { cause: new Error("unexpected redirect") });
-    if (next.origin !== url.origin) for (const name of ["authorization", "cookie"]) headers.delete(name);
-    const becomesGet = response.status === 303 ? method !== "HEAD" : response.status < 303 && method === "POST";
-    if (becomesGet) for (const name of ["content-type", "content-length"]) headers.delete(name);
-    return routeFetch(next, { headers, signal, ...(!becomesGet && { method, body: body ?? null }) }, redirectCount + 1);
+    const request = proxy === undefined ? fetchDirectly(input, init) : fetchThrough(proxy, input, init);
+    return observe(url, proxy, request, init?.method ?? (input instanceof Request ? input.method : undefined));
   }
 
   return {
@@ -107,7 +90,8 @@ export function createProxyRouter(variables: ProxyVariables | undefined, fetchDi
     invalidVariable: findInvalidVariable(variables),
     findProxy,
     observe,
-    fetch: (input, init) => routeFetch(input, init, 0),
+    fetch: routeFetch,
+    fetchThrough,
     async listAttempts() {
       const recent = [...attemptByOrigin.values()].filter(({ timeMs }) => performance.now() - timeMs < maxAttemptAgeMs);
       return (

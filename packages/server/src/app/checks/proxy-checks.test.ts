@@ -1,6 +1,8 @@
 // Which requests get the proxy, and what the check says of them. No name is looked up, and only the loopback is reached.
 import assert from "node:assert/strict";
 import dns from "node:dns";
+import { once } from "node:events";
+import { type AddressInfo, createServer } from "node:net";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
 import { inspect } from "node:util";
@@ -18,7 +20,11 @@ function mockNames(t: TestContext, addressByName: Record<string, string> = {}): 
   );
 }
 const failDirectly = (): Promise<Response> => Promise.reject(new TypeError("fetch failed"));
-const routerOf = (env: Record<string, string>): ProxyRouter => createProxyRouter(readProxyVariables(env), failDirectly);
+/** Lets only those requests out that go to a proxy, which is on the loopback. */
+const fetchOnlyProxied: typeof fetch = (input, init) =>
+  init && "dispatcher" in init ? fetch(input, init) : failDirectly();
+const routerOf = (env: Record<string, string>): ProxyRouter =>
+  createProxyRouter(readProxyVariables(env), fetchOnlyProxied);
 const codesOf = async (router: ProxyRouter): Promise<string[]> =>
   (await runChecks(proxyChecks, router)).map(({ code }) => code);
 
@@ -62,6 +68,30 @@ test("a request keeps its body and its rule for redirects, and a token stays wit
   assert.deepEqual(await codesOf(router), ["proxy-working"]);
   await router.fetch("http://forbidden.test/");
   assert.deepEqual(await codesOf(router), ["proxy-refuses"]);
+});
+
+test("a redirect to a private address leaves the proxy, and takes no password with it", async (t) => {
+  const proxy = await startOutgoingProxy(t);
+  const inside = await serve(t, ({ headers }, response) => response.end(`inside ${headers["proxy-authorization"]}`));
+  const outside = await serve(t, (_, response) => response.writeHead(302, { location: inside }).end());
+  proxy.portByName.set("a.test", Number(new URL(outside).port));
+  mockNames(t);
+  assert.equal(await (await routerOf({ HTTP_PROXY: proxy.url }).fetch("http://a.test/")).text(), "inside undefined");
+  assert.deepEqual(proxy.askedNames, new Set(["a.test"]));
+});
+
+test("a request ends at its time limit, even while the tunnel is not open", async (t) => {
+  const silent = createServer((socket) => t.after(() => socket.destroy()));
+  await once(silent.listen(0, "127.0.0.1"), "listening");
+  t.after(() => void silent.close());
+  mockNames(t);
+  const router = routerOf({ HTTPS_PROXY: `http://127.0.0.1:${(silent.address() as AddressInfo).port}` });
+  const controller = new AbortController();
+  const request = router.fetch("https://stamps.test/", { signal: controller.signal });
+  await once(silent, "connection");
+  controller.abort(new DOMException("Too late", "TimeoutError"));
+  await assert.rejects(request, { name: "TimeoutError" });
+  assert.deepEqual(await codesOf(router), ["proxy-failing"]);
 });
 
 test("a proxy that is missing, wrong or refuses is named, without its password", async (t) => {

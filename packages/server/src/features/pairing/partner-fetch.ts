@@ -5,7 +5,6 @@ import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import type { WitnessFetch } from "@attestry/notary/internal/witness";
 import { createUntrustedFetch, type PrivateNetworks } from "@attestry/platform/internal/http";
 import { getProxyRouter } from "@attestry/platform/internal/process-proxy";
-import { fetchThroughProxy } from "@attestry/platform/internal/proxy";
 
 /** A checkpoint with 16 post-quantum signatures is the largest answer. */
 const maxResponseBytes = 128 * 1024;
@@ -23,19 +22,11 @@ export function createPartnerFetch(allowedNetworks: PrivateNetworks, partner: "c
     const proxy = await router?.findProxy(url);
     const observe = (request: Promise<Response>): Promise<Response> =>
       router !== undefined && partner === "current" ? router.observe(url, proxy, request) : request;
-    if (proxy === undefined) return observe(fetchDirectly(address, init));
+    if (router === undefined || proxy === undefined) return observe(fetchDirectly(address, init));
     const createError = (problem: string, cause?: unknown): AttestryError =>
       new AttestryError("UNAVAILABLE_SERVER", `${url.host} ${problem}`, { cause });
     try {
-      const body = init.body ? await new Response(init.body).bytes() : undefined;
-      const request = {
-        url,
-        method: init.method ?? "GET",
-        headers: new Headers(init.headers),
-        body,
-        signal: init.signal ?? undefined,
-      };
-      const response = await observe(fetchThroughProxy(request, proxy));
+      const response = await observe(router.fetchThrough(proxy, url, { ...init, redirect: "manual" }));
       if (response.body === null) return response;
       const bytes = await readBodyUpTo(response, maxResponseBytes, () => createError("sends too long an answer."));
       return new Response(bytes as BodyInit, response);
