@@ -93,7 +93,7 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
     const readHistoryFor = (subject: string, id: string): Promise<SubjectHistory> =>
       subject === caseEventKind.subject ? histories.readPartialFor(subject, id) : readSubjectHistory(subject);
 
-    /** The first releases stated no facts, so only the stored events tell the subject of their objects. */
+    /** If an object's statements have no facts, only the stored events tell its subject. */
     async function* subjectsOf(id: string, claimedSubject: string | undefined): AsyncGenerator<string> {
       if (claimedSubject !== undefined && (await readHistoryFor(claimedSubject, id)).objects.has(id))
         return yield claimedSubject;

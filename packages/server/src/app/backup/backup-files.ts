@@ -57,7 +57,7 @@ const excludedPaths = new Set([
   backupLocksFileName,
   restoreTrialFileName,
   backupSharesFileName,
-  "backup.stopped", // left by version 0.5
+  "backup.stopped", // a folder may have it, but nothing reads it
   knownSnapshotsFileName,
   omissionsFileName,
 ]);
