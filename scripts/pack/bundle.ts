@@ -25,10 +25,19 @@ export interface BundleOptions {
   readonly folder: string;
   /** Source files that must load quickly, in the order in which a program loads them. */
   readonly startup?: readonly string[];
+  /** The entries that a web page may import. */
+  readonly browserEntryNames?: readonly string[];
 }
 
 /** Returns the paths of the bundled modules, and of the single files that were copied beside them. */
-export async function bundle({ root, entries, external, folder, startup = [] }: BundleOptions): Promise<string[]> {
+export async function bundle({
+  root,
+  entries,
+  external,
+  folder,
+  startup = [],
+  browserEntryNames = [],
+}: BundleOptions): Promise<string[]> {
   const copiedFiles: string[] = [];
   await using bundler = await rolldown({
     cwd: root,
@@ -49,7 +58,7 @@ export async function bundle({ root, entries, external, folder, startup = [] }: 
   };
 
   if (startup.length > 0) {
-    const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, root);
+    const groups = groupStartupModules(chunksOf(await bundler.generate(options)), startup, browserEntryNames);
     // The groups are complete. Following their imports would also add whatever an index file exports.
     options.codeSplitting = { groups, includeDependenciesRecursively: false };
   }
@@ -63,22 +72,20 @@ function chunksOf({ output }: RolldownOutput): OutputChunk[] {
 
 /**
  * Groups the modules that the startup files load into a few chunks. By itself, the bundler splits `attestry verify` into
- * 150 files, and Node takes longer to find and link them than to verify. Modules share a chunk only if the same exports
- * of `core` load them, so that a web page gets no code that it does not use.
+ * 150 files, and Node takes longer to find and link them than to verify. Modules share a chunk only if the same entries
+ * for browsers load them, so that a web page gets no code that it does not use.
  */
 function groupStartupModules(
   chunks: readonly OutputChunk[],
   startup: readonly string[],
-  root: string,
+  browserEntryNames: readonly string[],
 ): CodeSplittingGroup[] {
-  const coreEntries = chunks.filter(
-    ({ isEntry, facadeModuleId }) => isEntry && facadeModuleId?.startsWith(join(root, "packages/core")),
-  );
-  const coreLoads = coreEntries.flatMap((entry) => [
+  const browserEntries = chunks.filter(({ isEntry, name }) => isEntry && browserEntryNames.includes(name));
+  const browserLoads = browserEntries.flatMap((entry) => [
     listModules(chunks, [entry], ["imports"]),
     listModules(chunks, [entry], ["imports", "dynamicImports"]),
   ]);
-  const usersOf = (id: string): string => coreLoads.map((modules) => Number(modules.has(id))).join("");
+  const usersOf = (id: string): string => browserLoads.map((modules) => Number(modules.has(id))).join("");
 
   // A module belongs to the first group that matches it.
   return startup.flatMap((path) => {

@@ -163,7 +163,7 @@ async function checkBrowserBundle(folder: string): Promise<void> {
     write: false,
   });
   const modules = output.flatMap((file) => (file.type === "chunk" ? [...file.moduleIds, ...file.imports] : []));
-  assert.ok(modules.some((name) => name.endsWith("attestry/dist/index.js")));
+  assert.ok(modules.some((name) => name.endsWith("attestry/dist/verifier.js")));
   assert.deepEqual(
     modules.filter((name) => /library\.js$|^node:fs/.test(name)),
     [],

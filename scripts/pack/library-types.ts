@@ -8,7 +8,7 @@ import { join } from "node:path";
 
 const root = join(import.meta.dirname, "../..");
 const sourceFolder = join(root, "packages/cli/src/library");
-const names = ["index", "types"];
+const names = ["index", "types", "verifier"];
 
 export const libraryEntry: string = join(sourceFolder, "index.ts");
 
@@ -29,7 +29,7 @@ export function writeLibraryTypes(outDir: string): void {
     const text = readFileSync(path, "utf8")
       .replace(/"@attestry\/core(\/client|\/row)?"/g, '"..$1/index.js"')
       .replaceAll('"@attestry/core/container"', '"../document/container.js"')
-      .replaceAll('"./types.ts"', '"./types.js"');
+      .replace(/"(\.\/\w+)\.ts"/g, '"$1.js"');
     writeFileSync(path, text);
   }
 }

@@ -15,7 +15,7 @@ import { inputsFile, readInputs } from "../../packages/portal/bundle-inputs.ts";
 import { readPins } from "../node-pins/pins.ts";
 import { readBuildInfo } from "./build-info.ts";
 import { bundle } from "./bundle.ts";
-import { compilePackage, readManifest } from "./compile-core.ts";
+import { compilePackage } from "./compile-core.ts";
 import { libraryEntry, writeLibraryTypes } from "./library-types.ts";
 import { formatLicences } from "./licences.ts";
 import { describeBinaries } from "./sbom/binaries.ts";
@@ -32,16 +32,6 @@ const distFolder = join(root, "dist");
 function listAddOnLibraries(): string[] {
   return globSync("packages/{azure/sdk,server/add-ons/*}/package.json", { cwd: root }).flatMap((path) =>
     Object.keys((JSON.parse(readFileSync(join(root, path), "utf8")) as { dependencies: object }).dependencies),
-  );
-}
-
-/** The entry points for core's exports, by name: `.` becomes `index`, and `./client` becomes `client`. */
-function listCoreEntries(): Record<string, string> {
-  const publicExports = Object.entries(readManifest(coreFolder).exports).filter(
-    ([name]) => !name.startsWith("./internal/"),
-  );
-  return Object.fromEntries(
-    publicExports.map(([name, path]) => [name.slice(2) || "index", join(coreFolder, String(path))]),
   );
 }
 
@@ -71,12 +61,23 @@ function writeRuntime(folder: string): void {
 async function build(folder: string): Promise<void> {
   execFileSync(process.execPath, [join(root, "packages/portal/build.ts"), "--if-needed"], { stdio: ["ignore", 2, 2] });
   execFileSync(process.execPath, [join(root, "packages/demo/build.ts")], { stdio: ["ignore", 2, 2] });
-  const entries = { main: join(cliFolder, "src/main.ts"), library: libraryEntry, ...listCoreEntries() };
+  const browserEntries = {
+    verifier: join(cliFolder, "src/library/verifier.ts"),
+    client: join(coreFolder, "src/client/typed-client.ts"),
+  };
+  const entries = { main: join(cliFolder, "src/main.ts"), library: libraryEntry, ...browserEntries };
   // main.ts imports the first of these, and then enables the compile cache for the others.
   const startup = ["settings/home-folder.ts", "program.ts", "commands/verify.ts"].map((name) =>
     join(cliFolder, "src", name),
   );
-  const modules = await bundle({ root, entries, external: listAddOnLibraries(), folder, startup });
+  const modules = await bundle({
+    root,
+    entries,
+    external: listAddOnLibraries(),
+    folder,
+    startup,
+    browserEntryNames: Object.keys(browserEntries),
+  });
   mkdirSync(join(folder, "types"));
   compilePackage(coreFolder, join(folder, "types"), { emitDeclarationOnly: true, noCheck: true });
   rmSync(join(folder, "types/tsconfig.json"));

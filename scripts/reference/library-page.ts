@@ -4,9 +4,6 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import manifest from "../../package.json" with { type: "json" };
-import { exportsOf } from "../../packages/cli/test-kit/interfaces.ts";
-import { readManifest } from "../pack/compile-core.ts";
 
 const root = join(import.meta.dirname, "../..");
 const read = (path: string): string => readFileSync(join(root, "packages", path), "utf8");
@@ -29,16 +26,18 @@ ${calls.map(formatCall).join("\n")}
 ## Options and results
 
 ${formatTypes(read("cli/src/library/types.ts")).join("\n")}
-## Reports
+## The verifier
 
-\`verify(options: VerifyOptions): Promise<Report>\` checks a proof without any I/O.
+\`verify(options: VerifyOptions): Promise<Report>\` checks a proof without any I/O. Both \`attestry\` and \`@attestry/core\` export
+these names, also in browsers: ${formatExportedValues(read("cli/src/library/verifier.ts"))}.
 
 ${[...formatTypes(read("core/src/verify/verify-options.ts"), /^VerifyOptions$/), ...formatTypes(read("core/src/verify/verify-report.ts"), /^(Report|Check|TimeBound|VouchedBy)$/)].join("\n")}
-## Lower levels
+## The typed client
 
-You rarely need these: the formats, checks and HTTP clients that the calls are made of. Your editor shows each name's type and comment.
-
-${formatEntryPoints().join("\n")}`;
+\`attestry/client\` has a client for each part of the [HTTP API](http-api.md), and the types of its requests and responses:
+${formatExportedValues(read("core/src/client/typed-client.ts"))}.
+Your editor shows each method's type and comment.
+`;
 }
 
 interface Call {
@@ -92,16 +91,14 @@ function formatMembers(body: string): string {
   return ["| member | type | meaning |", "|---|---|---|", ...rows].join("\n");
 }
 
-function formatEntryPoints(): string[] {
-  const core = join(root, "packages/core");
-  const { exports } = readManifest(core);
-  const modulePaths = Object.keys(manifest.exports).filter((path) => !path.startsWith("./contracts/"));
-  return modulePaths.map((path) => {
-    const exportNames = exportsOf(join(core, String(exports[path])))
-      .toSorted()
-      .map((name) => `\`${name}\``);
-    return `### attestry${path.slice(1)}\n\n${exportNames.join(", ")}\n`;
-  });
+/** The functions and classes that a file exports from other files. */
+function formatExportedValues(source: string): string {
+  const names = [...source.matchAll(/^export \{([^}]*)\}/gm)].flatMap(([, list = ""]) => list.split(","));
+  return names
+    .map((name) => name.trim())
+    .filter((name) => /^\w+$/.test(name))
+    .map((name) => `\`${name}\``)
+    .join(", ");
 }
 
 function toProse(text = ""): string {

@@ -1,5 +1,5 @@
 /**
- * `attestry` in Node: everything of `@attestry/core`, and a call for each everyday task. The calls run the code of the
+ * `attestry` in Node: the verifier, and a call for each everyday task. The calls run the code of the
  * commands, which is loaded at the first call, so that a program that only verifies bytes starts quickly.
  *
  * So the library and the commands cannot differ in a check or a verdict. The price is that the library runs only in
@@ -35,8 +35,8 @@ import type {
   VouchOptions,
 } from "./types.ts";
 
-export * from "@attestry/core";
 export type * from "./types.ts";
+export * from "./verifier.ts";
 
 /**
  * Registers a file's hash, with a key or a token. For a path it writes `FILE.proof`, and is safe to repeat: a file that

@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { existsSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inspect } from "node:util";
@@ -25,8 +25,14 @@ async function newKey(name: string): Promise<core.Signer> {
   return loadKey(join(home, `${name}.pem`));
 }
 
-test("the package re-exports everything from core, unchanged", () => {
-  for (const [name, value] of Object.entries(core)) assert.equal(Reflect.get(library, name), value, name);
+test("the package has every name that the guides and examples import from it", () => {
+  const root = join(import.meta.dirname, "../../../..");
+  const paths = globSync(["docs/**/*.md", "examples/*.js", "examples/contract/scripts/*.js"], { cwd: root });
+  const text = paths.map((path) => readFileSync(join(root, path), "utf8")).join("\n");
+  const imports = text.matchAll(/^import \{ (.+) \} from "(?:attestry|@attestry\/core)";$/gm);
+  const names = new Set([...imports].flatMap(([, list = ""]) => list.split(", ")));
+  assert.ok(names.size > 10, `only ${names.size} names were found`);
+  assert.deepEqual(names.difference(new Set(Object.keys(library))), new Set());
 });
 
 test("a folder gets a manifest, which reveals that a file was removed together with its proof", async () => {

@@ -1,14 +1,8 @@
 /** `@attestry/core/client`: HTTP clients for a notary. This is the only part of core that does I/O. */
 export type { AuditLimit, CodedAuditFinding } from "../text/audit/codes.ts";
-export { type AccessClient, createAccessClient, type NewAccessToken } from "./access-client.ts";
-export type * from "./api-types.ts";
 export { checkClock, createSignerClient } from "./check-clock.ts";
-export { type CounterClient, createCounterClient } from "./counter-client.ts";
-export { createDeviceClient, type DeviceClient, type DeviceRun } from "./device-client.ts";
-export { createFeedClient, type FeedClient } from "./feed-client.ts";
 export { collectEntries } from "./find-entries.ts";
-export { createGuardClient, type GuardClient, submitVouchers } from "./guard-client.ts";
-export type { HttpOptions } from "./http.ts";
+export { submitVouchers } from "./guard-client.ts";
 export { judgePaper, type PaperAnswer, type PaperQuestion } from "./judge-paper.ts";
 export * from "./judging.ts";
 export {
@@ -20,21 +14,6 @@ export {
   tokenId,
   tokenName,
 } from "./name-formats.ts";
-export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
-export type { HistorySpan, NotaryStatus } from "./notary-status.ts";
-export { createPairingClient, type PairingClient } from "./pairing-client.ts";
 export { recordStateOf } from "./record-state.ts";
 export { maxDocumentBytes } from "./register-casework-client.ts";
-export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";
-export { createRegisterDataClient, type RegisterDataClient } from "./register-data-client.ts";
-export type { CertificateDraft, NewCourtOrder, SignedReason } from "./register-resources.ts";
-export type { Registration } from "./registration-response.ts";
-export type { RuleChange } from "./rules/describe-rule-changes.ts";
-export type { ParsedProposal } from "./rules/parse-proposal.ts";
-export {
-  createVaultClient,
-  type NewUpload,
-  type ObjectQuery,
-  type UploadState,
-  type VaultClient,
-} from "./vault-client.ts";
+export * from "./typed-client.ts";
