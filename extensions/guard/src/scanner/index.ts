@@ -1,4 +1,4 @@
-/** `@attestry/guard`: guards a database that an agency already has (docs/set-up/guard.md). */
+/** Guards a database that an agency already has (docs/set-up/guard.md). */
 export { type AddOptions, addGuard, listGuards, releaseGuard } from "./add-guard.ts";
 export { readNamedChanges } from "./catalogue/table-names.ts";
 export { type CommandOption, toCommandOptions } from "./command-options.ts";

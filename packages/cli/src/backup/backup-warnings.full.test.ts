@@ -2,13 +2,13 @@ import assert from "node:assert/strict";
 import { existsSync, mkdirSync, readFileSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createNotary } from "@attestry/server";
+import { openNotary } from "@attestry/server";
 import { run, temporaryHome } from "../../test-kit/program.ts";
 
 test("backup names a skipped file, and fills a rotated folder only if --to names it", async (t) => {
   const home = temporaryHome(t);
   const [data, location] = [join(home, "data"), join(home, "backup")];
-  await (await createNotary({ data })).close();
+  await (await openNotary({ data })).close();
   writeFileSync(join(data, "settings.yaml"), `backupTo: ${JSON.stringify(location)}\n`);
   writeFileSync(join(data, "thumbs.db"), "no database".repeat(100));
   const backUp = (...more: string[]) => run(["backup", "--data", data, ...more], { home });
@@ -33,7 +33,7 @@ test("backup names a skipped file, and fills a rotated folder only if --to names
 test("a backup to another location leaves the warnings and the schedule of the notary's locked backup", async (t) => {
   const home = temporaryHome(t);
   const data = join(home, "data");
-  await (await createNotary({ data })).close();
+  await (await openNotary({ data })).close();
   writeFileSync(join(data, "settings.yaml"), "backupTo: ../own\n");
   const notes = Object.entries({
     "backup.locks": '{"state":"partial"}',
@@ -54,7 +54,7 @@ test("a backup to another location leaves the warnings and the schedule of the n
 test("a backup is not noted as a success if the state of its locks cannot be saved", async (t) => {
   const home = temporaryHome(t);
   const data = join(home, "data");
-  await (await createNotary({ data })).close();
+  await (await openNotary({ data })).close();
   mkdirSync(join(data, "backup.locks"));
   const { code, stderr } = await run(["backup", "--data", data, "--to", "own"], { home });
   assert.equal(code, 0, stderr);
@@ -65,7 +65,7 @@ test("a backup is not noted as a success if the state of its locks cannot be sav
 test("a backup to another location does not end the failure of the notary's own backup", async (t) => {
   const home = temporaryHome(t);
   const data = join(home, "data");
-  await (await createNotary({ data })).close();
+  await (await openNotary({ data })).close();
   writeFileSync(join(data, "settings.yaml"), "backupTo: ../own\n");
   const failurePath = join(data, "backup.failed");
   writeFileSync(failurePath, '{"time":"2020-01-01T00:00:00Z","message":"The share is gone."}', { mode: 0o600 });

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { leafHash, sha256 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
-import { createNotary, localLedger, startWitness } from "@attestry/server";
+import { openNotary, localLedger, startWitness } from "@attestry/server";
 import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import { startCopy } from "../../../server/test-kit/backup.ts";
 import { createIssuer, postJson } from "../../../server/test-kit/notary.ts";
@@ -14,7 +14,7 @@ import { readProof } from "../files/read-proof.ts";
 test("after a restore from a backup that lacks the newest entries", async (t) => {
   const home = temporaryHome(t);
   const data = join(home, "old");
-  const first = await createNotary({ data });
+  const first = await openNotary({ data });
   const { signer, statement } = createIssuer();
   await first.close();
   const witness = await startWitness({ data: join(home, "witness"), logs: first.verifierKeys, port: 0 });

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { createNotary } from "@attestry/server";
+import { openNotary } from "@attestry/server";
 import { backUp, restore } from "@attestry/server/backup";
 import { findPort } from "../../../network/src/free-ports.ts";
 import { openBackupStore } from "../../../server/src/app/backup/repository/open-backup-store.ts";
@@ -14,7 +14,7 @@ import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 test("commands and links for a rehearsal's folder never lead to the office's address", async (t) => {
   const home = temporaryHome(t);
   const [office, location, data] = [join(home, "office"), join(home, "backup"), join(home, "notary")];
-  await (await createNotary({ data: office })).close();
+  await (await openNotary({ data: office })).close();
   makeCertificate(home, "30", "DNS:localhost"); // the copy listens on 127.0.0.1
   const publicUrl = `https://localhost:${await findPort()}`;
   const settings = { publicUrl, tlsCert: join(home, "cert.pem"), tlsKey: join(home, "key.pem") };
@@ -33,7 +33,7 @@ test("commands and links for a rehearsal's folder never lead to the office's add
 test("a copy that cannot tell whether the office runs does not reopen under the office's name", async (t) => {
   const home = temporaryHome(t);
   const [office, location, data] = [join(home, "office"), join(home, "backup"), join(home, "notary")];
-  await (await createNotary({ data: office })).close();
+  await (await openNotary({ data: office })).close();
   const { origin } = (await backUp({ data: office, location })).snapshot;
   await createHeartbeatWriter(await openBackupStore(location, {}), join(home, "original"), origin).write(0, false);
   await restore({ location, data });

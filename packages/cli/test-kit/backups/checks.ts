@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { isAttestryError, sha256 } from "@attestry/core";
-import { createNotary } from "@attestry/server";
+import { openNotary } from "@attestry/server";
 import { type RestoreOptions, readSnapshots, restore } from "@attestry/server/backup";
 import { type Agency, administratorOf, awaitIdle, type Copy, type Entry, newName, readPassphrase } from "./agency.ts";
 
@@ -11,7 +11,7 @@ import { type Agency, administratorOf, awaitIdle, type Copy, type Entry, newName
 export async function findEntries(copy: Omit<Copy, "entries">, entries: Iterable<Entry>): Promise<Entry[]> {
   const { data, database } = copy;
   const passphrase = readPassphrase(copy.passphraseFile);
-  const notary = await createNotary({ data, ...(database && { database }), ...(passphrase && { passphrase }) });
+  const notary = await openNotary({ data, ...(database && { database }), ...(passphrase && { passphrase }) });
   const found: Entry[] = [];
   for (const entry of entries)
     if ((await notary.find({ digest: sha256(entry.content), limit: 1 })).entries.length > 0) found.push(entry);
