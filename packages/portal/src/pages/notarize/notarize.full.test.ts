@@ -20,6 +20,7 @@ import {
   tabTo,
 } from "../../../test-kit/browser.ts";
 import { deedPdf } from "../../../test-kit/documents.ts";
+import { evictDatabases } from "../../../test-kit/draft-files.ts";
 import { dropPaths } from "../../../test-kit/drag.ts";
 import { onDisk } from "../../../test-kit/on-disk.ts";
 import { type TestFile, testFile } from "../../../test-kit/records.ts";
@@ -188,10 +189,19 @@ test("no script can read the key, it survives a reload, and it signs only for it
 
 test("a key that is already in the browser's database is found, and signs", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const server = await startPortal(t);
-  const page = (await openPage(t, server.url, { signInLink: server.makePortalLink() })) ?? assert.fail();
+  const { server, page } = await enter(t);
+  const ownerId = await page.evaluate(async () => {
+    const opening = indexedDB.open("attestry-notarize");
+    await new Promise((resolve) => opening.addEventListener("success", resolve));
+    const reading = opening.result.transaction("keys").objectStore("keys").getAllKeys();
+    await new Promise((resolve) => reading.addEventListener("success", resolve));
+    return String(reading.result[0]);
+  });
+  await page.goto(`${server.url}/icon.svg`); // opens no database
+  await evictDatabases(page);
+
   // The layout is spelled out, since browsers have it on their disks.
-  const storedKey = await page.evaluate(async () => {
+  const storedKey = await page.evaluate(async (id) => {
     const { privateKey, publicKey } = await crypto.subtle.generateKey({ name: "ECDSA", namedCurve: "P-256" }, false, [
       "sign",
       "verify",
@@ -200,22 +210,20 @@ test("a key that is already in the browser's database is found, and signs", asyn
     const opening = indexedDB.open("attestry-notarize", 1);
     opening.onupgradeneeded = () => {
       opening.result.createObjectStore("journal", { keyPath: "id" });
-      opening.result.createObjectStore("keys", { keyPath: "id" }).put({ id: "own", privateKey, publicKey: point });
+      opening.result.createObjectStore("keys", { keyPath: "id" }).put({ id, privateKey, publicKey: point });
     };
     await new Promise((resolve) => opening.addEventListener("success", resolve));
     opening.result.close();
     return point.toHex();
-  });
+  }, ownerId);
 
   await page.goto(`${server.url}/notarize`);
-  await page.getByRole("button", { name: "That key is mine" }).click();
-  await page.getByRole("button", { name: "That key is mine" }).waitFor({ state: "detached" });
+  const shown = await page.locator(".key").first().textContent();
   await enrol(page);
   await drop(page, testFile("letter.txt", Buffer.from("letter")));
   await page.getByText("1 of 1 registered").waitFor();
 
   const thumbprint = keyThumbprint(publicKey("ES256", Uint8Array.fromHex(storedKey)));
-  const shown = await page.locator(".key").first().textContent();
   assert.ok(shown?.endsWith(encodeBase64Url(thumbprint)), `${shown}`);
 });
 
