@@ -1,4 +1,4 @@
-/** Money as an American office writes it. For numbers, areas and times, see `text/office-format.ts`. */
+/** Money as an American office writes it. For numbers and times, see `text/office-format.ts`. */
 
 import { formatNumber } from "../text/office-format.ts";
 import { decimalPlacesOf, type Money } from "./money.ts";

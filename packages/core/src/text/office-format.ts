@@ -1,6 +1,7 @@
 /**
- * Numbers, areas, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
- * use these functions, so that a receipt reads like the screen. For money, see `register/format-amount.ts`.
+ * Numbers, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
+ * use these functions, so that a receipt reads like the screen. For money, see `register/format-amount.ts`, and
+ * for areas `land-area.ts`.
  */
 import { parseLocalTime, zoneNameAt } from "./time-zone.ts";
 
@@ -11,9 +12,6 @@ export interface TimeStyle {
   /** The agency's time zone. Default: UTC. */
   readonly timeZone?: string | undefined;
 }
-
-const squareMetersPerAcre = 4046.8564224;
-const squareMetersPerSquareFoot = 0.09290304;
 
 /** The last second of the year 9999. */
 const maxSeconds = 253_402_300_799;
@@ -31,35 +29,6 @@ export function formatNumber(value: number, language: string, options?: Intl.Num
 /** "3 days", or "3 días". @param unit as ECMA-402 names it, such as "day" */
 export function formatUnit(value: number, unit: string, language: string, options?: Intl.NumberFormatOptions): string {
   return formatNumber(value, language, { style: "unit", unit, unitDisplay: "long", ...options });
-}
-
-/**
- * "1.23 acres", or "7,100 sq ft" below a quarter of an acre. Registers keep whole square meters, so square feet are
- * rounded to tens.
- */
-export function formatArea(squareMeters: number, language: string): string {
-  const acres = squareMeters / squareMetersPerAcre;
-  if (acres >= 0.25) {
-    return `${formatNumber(acres, language, { minimumFractionDigits: 2, maximumFractionDigits: 2 })} acres`;
-  }
-  const squareFeet = Math.round(squareMeters / squareMetersPerSquareFoot / 10) * 10;
-  return `${formatNumber(squareFeet, language)} ${language === "es" ? "pies²" : "sq ft"}`;
-}
-
-/** "1.23 acres (4,994 m²)": with the figure that the register keeps, for what somebody signs or certifies. */
-export function formatExactArea(squareMeters: number, language: string): string {
-  return `${formatArea(squareMeters, language)} (${formatNumber(squareMeters, language)} m²)`;
-}
-
-/** Whole square meters of "1.23 acres" or "7,100 sq ft". Undefined for any other text. */
-export function parseArea(text: string): number | undefined {
-  const [, digits, unit = ""] =
-    /^(\d{1,9}(?:\.\d+)?|\d{1,3}(?:,\d{3}){1,3}(?:\.\d+)?|\.\d+) ?(ac|acres?|sq\.? ?ft\.?|sf|pies[²2])$/i.exec(
-      text.trim(),
-    ) ?? [];
-  if (digits === undefined) return undefined;
-  const factor = /^a/i.test(unit) ? squareMetersPerAcre : squareMetersPerSquareFoot;
-  return Math.round(Number(digits.replaceAll(",", "")) * factor);
 }
 
 /** "December 30, 2026" @param seconds of Unix time */

@@ -8,7 +8,8 @@ import type {
   StepChange,
 } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatDay, formatExactArea, formatTime } from "@attestry/core/internal/format";
+import { formatExactArea } from "@attestry/core/internal/area";
+import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { readOutline } from "@attestry/core/internal/outline";
 import {
   choiceLabel,

@@ -1,7 +1,8 @@
 /** A record at one moment: its holders, charges and other entries. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea, localeOf } from "@attestry/core/internal/format";
+import { formatExactArea } from "@attestry/core/internal/area";
+import { localeOf } from "@attestry/core/internal/format";
 import { priorityOf } from "@attestry/core/internal/register";
 import {
   type Holder,

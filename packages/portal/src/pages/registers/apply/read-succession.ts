@@ -2,7 +2,7 @@
 
 import { tidyText } from "@attestry/core";
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
-import { parseArea } from "@attestry/core/internal/format";
+import { parseArea } from "@attestry/core/internal/area";
 import {
   buildSuccession,
   type Field,

@@ -1,7 +1,8 @@
 /** The facts in an extract's QR code, for comparison with the paper. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea, localeOf } from "@attestry/core/internal/format";
+import { formatExactArea } from "@attestry/core/internal/area";
+import { localeOf } from "@attestry/core/internal/format";
 import { deceasedKind } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
 import type { VNode } from "preact";

@@ -1,7 +1,7 @@
 /** What an import would do, or did: rejected rows, warnings, and some of its records. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/format";
+import { formatExactArea } from "@attestry/core/internal/area";
 import { parseGeometry } from "@attestry/core/internal/outline";
 import type { GatheredRecord } from "@attestry/intake";
 import type { VNode } from "preact";

@@ -1,8 +1,8 @@
 /** The page of one record: its current state, pending applications, and history. */
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
+import { formatExactArea } from "@attestry/core/internal/area";
 import { freezesLinks } from "@attestry/core/internal/draft";
-import { formatExactArea } from "@attestry/core/internal/format";
 import { expungementKind, isExpunged, ordinaryStepsOf, removedState, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
