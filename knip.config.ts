@@ -1,7 +1,7 @@
 /**
  * Where `npm run unused` starts to look for unused files, exports and dependencies. A package's `exports` and the threads
- * that are named by `new URL("./…", import.meta.url)` are found without being listed. What an entry point exports is
- * released, so it counts as used.
+ * that are named by `new URL("./…", import.meta.url)` are found without being listed. An export of an entry point
+ * must be used too, unless it is one of the library's stable imports.
  */
 import type { KnipConfig } from "knip";
 import manifest from "./package.json" with { type: "json" };
@@ -17,6 +17,15 @@ const tests = "src/**/*.test.ts";
 const config: KnipConfig = {
   // Programs of the operating system, such as openssl and ffmpeg, are not packages. Tests skip themselves without them.
   exclude: ["binaries"],
+  includeEntryExports: true,
+  ignoreIssues: {
+    "packages/cli/src/library/{index,types,verifier}.ts": ["exports", "types"],
+    "packages/core/src/client/{typed-client,api-types}.ts": ["exports", "types"],
+    // knip does not see who imports these: installed/start.js, `createRequire`, and the loader of PKCS #11 modules.
+    "packages/cli/bin/choose-node.mjs": ["exports"],
+    "scripts/test/programs.cjs": ["exports"],
+    "packages/vault/test-kit/own-nonces.ts": ["exports"],
+  },
   // A type in an exported signature is part of the module's contract.
   ignoreExportsUsedInFile: { interface: true, type: true },
   workspaces: {

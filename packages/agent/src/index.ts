@@ -1,6 +1,6 @@
 /** `@attestry/agent`: records on a device. Everything that is needed to check a recording is in `@attestry/core`. */
 
-export { type AttesterOptions, createAttester } from "./attest/create-attester.ts";
+export { createAttester } from "./attest/create-attester.ts";
 export { diagnoseAttester } from "./attest/diagnose-attester.ts";
 export { type AttesterKind, attesterKinds } from "./attest/drivers.ts";
 export type { Koffi } from "./attest/windows/native.ts";
@@ -8,8 +8,7 @@ export { openVbsKey, type VbsKey } from "./attest/windows/vbs-key.ts";
 export { type Attester, noAttester } from "./attester.ts";
 export { openCamera } from "./camera/open-camera.ts";
 export { canPassTimeStamps } from "./camera/read-frames.ts";
-export { type Device, type DeviceOptions, type FinishedRecording, openDevice, type RecordingSource } from "./device.ts";
-export type { DeviceStatus } from "./device-stats.ts";
+export { type Device, type DeviceOptions, type FinishedRecording, openDevice } from "./device.ts";
 export { createFileNamer } from "./file-names.ts";
 export { type HealthAddress, type HealthServer, serveHealth } from "./health/health-server.ts";
 export { createInputWatch, type InputWatch } from "./health/input-watch.ts";
@@ -18,14 +17,12 @@ export { type HealthReports, reportHealth } from "./health/report-health.ts";
 export { type LiveStreamOptions, splitLiveStream } from "./live/split-live-stream.ts";
 export { readLastServer } from "./name-cache.ts";
 export { type Clock, systemClock } from "./recorder.ts";
-export { type ConnectionOptions, openConnection, type RecorderConnection } from "./recorder-connection.ts";
+export { openConnection, type RecorderConnection } from "./recorder-connection.ts";
 export { proofPathOf } from "./recording-paths.ts";
-export type { NotaryConnection } from "./registrar.ts";
 export type { SegmentSize, SourceChunk } from "./segmenter.ts";
-export type { SignerIdentity } from "./sign-head.ts";
 export { endsWithBlankSamples, isAppendOnly, isTruncated } from "./sources/containers.ts";
-export { type Feed, fetchFeed } from "./sources/fetch-feed.ts";
-export { type FfmpegStream, hasFfmpeg, isRtspAddress, missingFfmpegError, openStream } from "./sources/ffmpeg.ts";
+export { fetchFeed } from "./sources/fetch-feed.ts";
+export { hasFfmpeg, isRtspAddress, missingFfmpegError } from "./sources/ffmpeg.ts";
 export { headerLength, splitFragments } from "./sources/fragments.ts";
 export { readGrowingFile } from "./sources/growing-file.ts";
 export { readLastLines } from "./sources/last-lines.ts";
@@ -37,9 +34,8 @@ export {
   readMqttMessages,
 } from "./sources/mqtt.ts";
 export { packetFormatOf, splitPackets } from "./sources/packets.ts";
-export { type ContentKind, detectContentKind, type PeekedStream, peekStream } from "./sources/peek-stream.ts";
+export { detectContentKind, peekStream } from "./sources/peek-stream.ts";
 export { readSourceMemory, writeSourceMemory } from "./sources/source-memory.ts";
-export { timestampTransportStream } from "./sources/transport-stream.ts";
 export type { Upload } from "./spool.ts";
 export { limitBandwidth } from "./upload/bandwidth.ts";
 export {
@@ -49,4 +45,4 @@ export {
   type UploadQueue,
   type UploadTarget,
 } from "./upload/upload-queue.ts";
-export { readVideoFile, type VideoFile } from "./video/video-file.ts";
+export { readVideoFile } from "./video/video-file.ts";

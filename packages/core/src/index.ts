@@ -5,14 +5,11 @@
 export {
   checkAnchor,
   describeLedger,
-  describePosition,
   laterAnchorKind,
   ledgerFacts,
   positionFacts,
   readAnchor,
 } from "./anchor/anchor.ts";
-export type { CordaAnchor } from "./anchor/corda/corda-anchor.ts";
-export { checkCordaAnchor } from "./anchor/corda/corda-kind.ts";
 export { type CordaLedger, type CordaParty, cordaContract } from "./anchor/corda/corda-ledger.ts";
 export { type EvmAnchor, encodeEvmAnchor, parseEvmAnchor } from "./anchor/evm/evm-anchor.ts";
 export { anchorStorageSlot, checkEvmAnchor } from "./anchor/evm/evm-kind.ts";
@@ -20,7 +17,7 @@ export type { EvmLedger } from "./anchor/evm/evm-ledger.ts";
 export type { FabricAnchor } from "./anchor/fabric/fabric-anchor.ts";
 export { checkFabricAnchor } from "./anchor/fabric/fabric-kind.ts";
 export type { FabricLedger } from "./anchor/fabric/fabric-ledger.ts";
-export { parseTrustedLedger, trustEntryFromStatus } from "./anchor/parse-trusted-ledger.ts";
+export { parseTrustedLedger } from "./anchor/parse-trusted-ledger.ts";
 export type { AnchorFinding, TrustedLedger } from "./anchor/trusted-ledger.ts";
 export {
   type EvidenceBundle,
@@ -53,16 +50,7 @@ export {
 } from "./client/custody/check-custody.ts";
 export type { CustodyContext } from "./client/custody/custody-context.ts";
 export type { CustodyIssuers } from "./client/custody/notary-key-handover.ts";
-export {
-  type CborKey,
-  type CborMap,
-  type CborValue,
-  CborWriter,
-  type DecodeOptions,
-  decodeCbor,
-  encodeCbor,
-  Tagged,
-} from "./cose/cbor.ts";
+export { type CborKey, type CborMap, type CborValue, CborWriter, decodeCbor, encodeCbor } from "./cose/cbor.ts";
 export {
   encodeCoseKey,
   encodeKeySet,
@@ -76,8 +64,6 @@ export {
 export { encodeSign1, parseSign1, type Sign1, sigStructure } from "./cose/sign1.ts";
 export {
   type Algorithm,
-  createSha256,
-  type Hasher,
   keyForAlgorithm,
   type PublicKey,
   publicKey,
@@ -96,7 +82,6 @@ export {
   handOverKind,
   parseCustodyEvent,
 } from "./custody/custody-event.ts";
-export { isContainerName, maxContainerLength } from "./document/container-name.ts";
 export { belowManifest, isManifestPath, manifestName } from "./document/manifest-name.ts";
 export { beginsLikePdf } from "./document/pdf-search.ts";
 export { decodeSavedProof } from "./document/saved-proof.ts";
@@ -111,28 +96,19 @@ export {
 export { whyLitter } from "./document/system-files.ts";
 export * from "./errors.ts";
 export { compareContent } from "./frames/compare-content.ts";
-export { whereJsonFails } from "./json/json.ts";
 export * from "./log-keys/index.ts";
-export {
-  type ConsistencyProof,
-  checkConsistency,
-  checkInclusion,
-  type InclusionProof,
-  rootFromInclusion,
-} from "./merkle/check-proof.ts";
+export { type ConsistencyProof, checkConsistency, checkInclusion, rootFromInclusion } from "./merkle/check-proof.ts";
 export { emptyRoot, hashLength, leafHash, nodeHash } from "./merkle/hash.ts";
 export {
   createFrontier,
   type Frontier,
   frontierNodes,
-  type OnNode,
   proveConsistency,
   proveInclusion,
   type ReadNode,
   treeRoot,
 } from "./merkle/merkle-tree.ts";
 export {
-  type ExpandedTile,
   encodeEntryBundle,
   entriesPath,
   expandTile,
@@ -146,16 +122,14 @@ export {
   tileWidth,
 } from "./merkle/tile.ts";
 export { type Checkpoint, encodeCheckpoint, parseCheckpoint, parseTreeSize } from "./note/checkpoint.ts";
-export { checkCosignature, signCosignature } from "./note/cosignature.ts";
+export { signCosignature } from "./note/cosignature.ts";
 export {
   type Cosignature,
   checkNote,
   createNoteSigner,
   encodeNote,
   encodeSignatureLines,
-  maxSignatures,
   type Note,
-  type NoteCheck,
   type NoteSignature,
   type NoteSigner,
   parseNote,
@@ -168,24 +142,15 @@ export {
   encodeVerifierKey,
   isKeyName,
   parseVerifierKey,
-  type SignatureType,
   signatureType,
   type VerifierKey,
 } from "./note/vkey.ts";
-export { type AddCheckpoint, encodeAddCheckpoint, parseAddCheckpoint } from "./note/witness-request.ts";
+export { encodeAddCheckpoint, parseAddCheckpoint } from "./note/witness-request.ts";
 export { compareRecording, compareRedacted } from "./recording/compare-recording.ts";
-export { fingerprintOf, windowOf } from "./recording/fingerprint.ts";
+export { fingerprintOf } from "./recording/fingerprint.ts";
 export { hasNoOriginalPicture } from "./recording/original-pictures.ts";
 export type { Content } from "./recording/random-access-content.ts";
-export {
-  isWhole,
-  maxMarks,
-  type PlacedMark,
-  type Recording,
-  segmentsOf,
-  selectMarks,
-  startOf,
-} from "./recording/recording.ts";
+export { isWhole, maxMarks, type Recording, segmentsOf, selectMarks, startOf } from "./recording/recording.ts";
 export type { RecordingHead } from "./recording/recording-head.ts";
 export {
   type EndReason,
@@ -197,9 +162,9 @@ export {
   type StartMark,
 } from "./recording/recording-mark.ts";
 export type { RecipeEdit } from "./recording/redaction-edits.ts";
-export type { Recipe, RecipeBox, RecipeMute, Rectangle } from "./recording/redaction-recipe.ts";
+export type { Recipe, RecipeBox, Rectangle } from "./recording/redaction-recipe.ts";
 export type { RecordingSpan, SegmentsReport } from "./recording/segment-differences.ts";
-export { maxRenewals, type RenewalHash, type RenewalRule } from "./renewal/renewal-rule.ts";
+export { maxRenewals, type RenewalRule } from "./renewal/renewal-rule.ts";
 export { type ReceiptEncoder, receiptEncoder } from "./statement/batch-encoders.ts";
 export { entryHashes } from "./statement/entry-hashes.ts";
 export type { InheritedEvidence } from "./statement/inherited-evidence.ts";
@@ -217,7 +182,6 @@ export {
   encodeReceiptHeader,
   parseReceipt,
   type Receipt,
-  type ReceiptClaims,
   type ReceiptParts,
   receiptRoot,
   receiptToBeSigned,
@@ -225,25 +189,12 @@ export {
   withInheritedReceipts,
   withTreeEvidence,
 } from "./statement/receipt.ts";
-export {
-  defaultSubject,
-  maxEntryLength,
-  parseStatement,
-  type Statement,
-  signStatement,
-} from "./statement/statement.ts";
+export { defaultSubject, parseStatement, type Statement, signStatement } from "./statement/statement.ts";
 export { checkClaims, type Relation, type StatementClaims } from "./statement/statement-claims.ts";
 export { type Evidence, encodeEvidence, parseEvidence } from "./statement/statement-evidence.ts";
 export { decodeLossyText, decodeSavedText, findMarkedEncoding, isInCodePage } from "./text/saved-text.ts";
 export { spellingsOf, tidyText } from "./text/typed-text.ts";
-export {
-  decodeTrustFile,
-  emptyTrust,
-  parseTrustFile,
-  type Trust,
-  type TrustedIssuer,
-  type TrustedLog,
-} from "./trust/trust-file.ts";
+export { decodeTrustFile, emptyTrust, parseTrustFile, type Trust, type TrustedLog } from "./trust/trust-file.ts";
 export { verify, verifyRecordStatus } from "./verify/verify.ts";
 export { createVerifyCache, type VerifyCache } from "./verify/verify-cache.ts";
 export type { RecordStatusOptions, VerifyOptions } from "./verify/verify-options.ts";
@@ -262,5 +213,4 @@ export type {
 } from "./verify/verify-report.ts";
 export { encodePemCertificates, parseCertificateFile } from "./x509/certificate-file.ts";
 // Only types are exported here, so that chain.ts is not loaded until a proof has certificates.
-export type { Certificate, ChainFault, CheckChainOptions, CheckedChain } from "./x509/chain.ts";
 export { certificateThumbprint, parsePemCertificates } from "./x509/pem.ts";

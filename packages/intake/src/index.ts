@@ -15,28 +15,16 @@ export { fieldNameOf } from "./register/field-name.ts";
 export type { GatheredRecord } from "./register/gather-records.ts";
 export type { Mapping } from "./register/mapping.ts";
 export { parseMapping, toMappingJson } from "./register/mapping-file.ts";
-export {
-  applyAnswer,
-  type MappingAnswer,
-  type MappingJson,
-  type MappingQuestion,
-} from "./register/mapping-question.ts";
+export { applyAnswer, type MappingAnswer, type MappingQuestion } from "./register/mapping-question.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
-export {
-  chooseMapping,
-  fetchPlanOptions,
-  type ImportWarning,
-  planImport,
-  planOptionsOf,
-  readFiles,
-} from "./register/plan-import.ts";
+export { chooseMapping, fetchPlanOptions, type ImportWarning, planImport, readFiles } from "./register/plan-import.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export { acceptedRecordsOf, type ImportOutcome, sampleOf, sendRecords } from "./register/send-records.ts";
 export { parseShare, type Share } from "./register/share.ts";
 export type { StandingTerms } from "./register/standing.ts";
 export { detectFileKind } from "./table/files/file-kind.ts";
 export type { SqliteDatabase } from "./table/files/geopackage.ts";
-export { isSameName, readTable, type Table } from "./table/read-table.ts";
+export { isSameName, type Table } from "./table/read-table.ts";
 export { readTableFile } from "./table/read-table-file.ts";
 export type { TableHeader } from "./table/table-layout.ts";
 export { reasonMessages } from "./words/en.ts";

@@ -3,17 +3,9 @@
  * because their dependencies load slowly.
  */
 
-export type { AnchorListOptions, AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
-export { type Anchorer, type AnchorerOptions, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
-export {
-  type Anvil,
-  type AnvilOptions,
-  anvilAccountKey,
-  anvilChainId,
-  anvilEvmVersion,
-  fundOnAnvil,
-  startAnvil,
-} from "./evm/anvil.ts";
+export type { AnchorRecord, AnchorState, AnchorStore, LedgerKind } from "./anchor-store.ts";
+export { type Anchorer, type AnchorerStatus, createAnchorer } from "./anchorer.ts";
+export { type Anvil, anvilAccountKey, anvilChainId, anvilEvmVersion, fundOnAnvil, startAnvil } from "./evm/anvil.ts";
 export type {
   AnchorPosition,
   AnchorTarget,
@@ -33,5 +25,4 @@ export {
   type RegisterLedger,
 } from "./register-ledger.ts";
 export { anchorFile, openSqliteAnchorStore } from "./sqlite-anchor-store.ts";
-export { awaitFinality, type Waiting } from "./testing/await-finality.ts";
-export { createMemoryAnchorStore } from "./testing/memory-anchor-store.ts";
+export { awaitFinality } from "./testing/await-finality.ts";

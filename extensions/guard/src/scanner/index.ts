@@ -1,5 +1,5 @@
 /** Guards a database that an agency already has (docs/set-up/guard.md). */
-export { type AddOptions, addGuard, listGuards, releaseGuard } from "./add-guard.ts";
+export { addGuard, listGuards, releaseGuard } from "./add-guard.ts";
 export { readNamedChanges } from "./catalogue/table-names.ts";
 export { type CommandOption, toCommandOptions } from "./command-options.ts";
 export { moveRule } from "./move-rule.ts";
@@ -14,8 +14,8 @@ export type { MysqlSession } from "./sources/mysql/mysql-session.ts";
 export type { Drivers } from "./sources/open-snapshot.ts";
 export type { PostgresConnection } from "./sources/postgres-session.ts";
 export type { SqlServerSession } from "./sources/sql-server-source.ts";
-export { type Change, readChanges } from "./state/change-list.ts";
-export { readLastScan, readScan } from "./state/stored-scans.ts";
+export type { Change } from "./state/change-list.ts";
+export { readLastScan } from "./state/stored-scans.ts";
 export type { Proposal } from "./suggest/propose-rules.ts";
 export { acceptProposals, minObservedDays, suggest } from "./suggest/suggest.ts";
 export { type ListenOptions, listenForVouchers } from "./vouch/voucher-listener.ts";

@@ -1,10 +1,9 @@
 /** `@attestry/core/evidence`: the formats of hardware evidence, for programs that obtain it. */
 
-export { parseSnpReport, type SnpReport, snpReportLength } from "./amd/snp-report.ts";
+export { parseSnpReport, type SnpReport } from "./amd/snp-report.ts";
 export { type Appraisal, isBootRegister } from "./appraisal.ts";
 export { acceptCode } from "./attestation-policy.ts";
 export { parseHclReport } from "./azure/hcl-report.ts";
-export type { IntelCollateral } from "./intel/collateral.ts";
 export { collateralParts } from "./intel/collateral-parts.ts";
 export { parseQuote } from "./intel/dcap-quote.ts";
 export { machineOf } from "./intel/pck-certificate.ts";

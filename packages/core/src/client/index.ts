@@ -3,7 +3,7 @@ export type { AuditLimit, CodedAuditFinding } from "../text/audit/codes.ts";
 export { checkClock, createSignerClient } from "./check-clock.ts";
 export { collectEntries } from "./find-entries.ts";
 export { submitVouchers } from "./guard-client.ts";
-export { judgePaper, type PaperAnswer, type PaperQuestion } from "./judge-paper.ts";
+export { judgePaper, type PaperAnswer } from "./judge-paper.ts";
 export * from "./judging.ts";
 export {
   certificateName,

@@ -11,30 +11,19 @@ export {
   type NotaryWarning,
   reachNotary,
 } from "./check-notary.ts";
-export {
-  entryIndexesOf,
-  fetchLaterStatements,
-  findProof,
-  type LaterStatementsResult,
-  type VerifiedProof,
-} from "./fetch-later-statements.ts";
+export { entryIndexesOf, findProof } from "./fetch-later-statements.ts";
 export { findInherited } from "./find-inherited.ts";
 export { judgeContent } from "./judge/judge-content.ts";
-export { judgePdf, type ReadPdf } from "./judge/judge-pdf.ts";
+export { judgePdf } from "./judge/judge-pdf.ts";
 export { judge } from "./judge/judge-proof.ts";
 export type {
-  ContainerFindings,
-  ContainerRefusalReport,
   CopyAddress,
   Exhibit,
-  InnerSeal,
   JudgeContext,
   JudgedContent,
   JudgedDocument,
   JudgeOutcome,
   JudgeResult,
-  LedgerAnswer,
-  Obstacle,
   PaperAddress,
   StatementQuery,
 } from "./judge/judge-types.ts";
@@ -52,6 +41,6 @@ export {
   trustedLog,
 } from "./known-logs.ts";
 export type { LedgerNode } from "./ledger-nodes.ts";
-export { type Judgement, type LookUp, lookUp, maxLookedUp } from "./look-up.ts";
-export type { NotaryContact, Withdrawal } from "./notary-entry-status.ts";
+export { type Judgement, lookUp, maxLookedUp } from "./look-up.ts";
+export type { Withdrawal } from "./notary-entry-status.ts";
 export { isInLog, showsTrustedKeys } from "./trusted-log.ts";

@@ -11,7 +11,6 @@ export {
   signKeyChange,
 } from "./key-change.ts";
 export {
-  type Generation,
   generationsOf,
   type KeyHistory,
   keyHistoryOf,

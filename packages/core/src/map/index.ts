@@ -19,10 +19,10 @@ export {
   parseIssuerList,
   parseLoggedFact,
 } from "./map-keys.ts";
-export { checkMapPath, emptyMapRoot, encodeMapPath, type MapPath, parseMapPath } from "./map-tree.ts";
-export { addAndCompare, type ComparedRoot } from "./rebuild.ts";
-export { hashRevokedIssuers, type RevokedIssuer } from "./revoked-issuers.ts";
-export { mapRootKind, precedesLoss, readStatedRoot, type StatedRoot } from "./root-statement.ts";
+export { emptyMapRoot, type MapPath } from "./map-tree.ts";
+export { addAndCompare } from "./rebuild.ts";
+export { hashRevokedIssuers } from "./revoked-issuers.ts";
+export { mapRootKind, precedesLoss } from "./root-statement.ts";
 export { type BucketStore, createStateMap, type MapReader, type MapSnapshot, type StateMap } from "./state-map.ts";
 export {
   encodeStatusProof,

@@ -52,7 +52,7 @@ export {
   rewriteMark,
   stateOfWord,
 } from "./feed-steps.ts";
-export { type FieldPrivacy, privacyOf } from "./field-privacy.ts";
+export { privacyOf } from "./field-privacy.ts";
 export { findLosers, mayRename } from "./find-losers.ts";
 export { isHidingStep } from "./hiding-steps.ts";
 export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
@@ -78,14 +78,7 @@ export {
   withdrawsService,
 } from "./order-rules.ts";
 export { parsePaper } from "./paper-facts.ts";
-export {
-  type Bill,
-  type BillLine,
-  type ClaimedExemption,
-  calculateFees,
-  feeTableOn,
-  listApplicableFees,
-} from "./profile/calculate-fees.ts";
+export { type Bill, type ClaimedExemption, feeTableOn, listApplicableFees } from "./profile/calculate-fees.ts";
 export { isComparisonMet, isDateOperand, stateOfOperand } from "./profile/date-comparisons.ts";
 export { describeBill, parseBill } from "./profile/describe-bill.ts";
 export { accessOf, accessOfRecord, isRestrictedFieldPublic, kindFields } from "./profile/document-access.ts";

@@ -1,16 +1,7 @@
 /** `@attestry/core/row`: the documents that a guard registers, and the proofs of its rows (docs/format/guard.md). */
 
 export { describeFinding, describeReason, reasonCodes } from "./finding-reasons.ts";
-export {
-  encodeRowProof,
-  hashCell,
-  isRowProof,
-  maxRowProofLength,
-  type ReadRowProof,
-  readRowProof,
-  type ShownRow,
-  saltLength,
-} from "./row-proof.ts";
+export { encodeRowProof, hashCell, maxRowProofLength, readRowProof, type ShownRow, saltLength } from "./row-proof.ts";
 export {
   type Column,
   encodeScan,

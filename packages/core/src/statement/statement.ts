@@ -50,7 +50,7 @@ export interface Statement extends ParsedClaims {
 }
 
 /** An entry bundle gives each entry a 16-bit length (C2SP tlog-tiles). */
-export const maxEntryLength = 65_535;
+const maxEntryLength = 65_535;
 
 /** The subject of a file that has no record number: its hash, as RFC 6920 names it. */
 export function defaultSubject(digest: Uint8Array): string {

@@ -15,18 +15,11 @@ export {
   derSet,
   derText,
   derTime,
-  derTrue,
 } from "../x509/der-writer.ts";
 export { checkAuthorityCertificate } from "./authority-certificate.ts";
-export { type CheckTimeStampOptions, checkTimeStamp, type TimeStamp } from "./check-time-stamp.ts";
+export { checkTimeStamp, type TimeStamp } from "./check-time-stamp.ts";
 export { type DigestName, digestOf, encodeDigestAlgorithm, type Imprint } from "./digest-algorithms.ts";
-export type { TimeStampFault } from "./time-stamp-errors.ts";
-export { parseImprint, type TimeStampInfo } from "./time-stamp-info.ts";
-export { encodeImprint, encodeTimeStampRequest, type TimeStampRequest } from "./time-stamp-request.ts";
-export {
-  failureBits,
-  parseTimeStampResponse,
-  type TimeStampFailure,
-  type TimeStampResponse,
-} from "./time-stamp-response.ts";
-export { infoType, parseTimeStampToken, type TimeStampToken } from "./time-stamp-token.ts";
+export { parseImprint } from "./time-stamp-info.ts";
+export { encodeImprint, encodeTimeStampRequest } from "./time-stamp-request.ts";
+export { failureBits, parseTimeStampResponse, type TimeStampFailure } from "./time-stamp-response.ts";
+export { infoType, parseTimeStampToken } from "./time-stamp-token.ts";

@@ -3,11 +3,10 @@
 export { type DayFormat, hasShortYear, orderOfPattern, usualDatePatterns } from "../table/cells/date-pattern.ts";
 export { findEmptyTexts, isOwnNameField } from "../table/cells/no-value.ts";
 export { type DayOrder, inferDayOrder } from "../table/cells/parse-day.ts";
-export type { PlaceholderTally } from "../table/cells/propose-empty.ts";
 export { type ColumnPositions, formatPositions, parsePositions } from "../table/column-positions.ts";
 export { streamRows } from "../table/stream-rows.ts";
 export { type TableFaultCode, tableFaultCodes } from "../table/stream-table.ts";
-export { guessDateChoices, guessDayOrder, listDateQuestions } from "./draft/guess-dates.ts";
+export { guessDateChoices, listDateQuestions } from "./draft/guess-dates.ts";
 export { countFilePlaceholders, findColumnUse, withProposedEmpty } from "./draft/guess-empty.ts";
 export {
   guessAssignments,
@@ -50,6 +49,6 @@ export { dayFormatOf, type FeedMapping, type FeedTable, listMappedStates, parseF
 export { type FeedValue, listValueColumns, tidyCell } from "./feed-value.ts";
 export { createFileMatcher, findWildcardText, sortNaturally, toComparablePath } from "./file-patterns.ts";
 export { findKindSource } from "./kind-source.ts";
-export { createMemorySpool, type ExportTables, findTableFiles, type RowSpool, readExport } from "./read-export.ts";
+export { createMemorySpool, findTableFiles, type RowSpool, readExport } from "./read-export.ts";
 export { parseRecordedTime } from "./recorded-time.ts";
 export { type BadRow, badRowCodes, type ExportedRecord } from "./row-parts.ts";

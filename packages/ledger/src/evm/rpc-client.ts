@@ -6,22 +6,14 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import {
-  anyObject,
-  looseObject,
-  type Schema,
-  textMatching,
-  tryParseJson,
-  v,
-  withParser,
-} from "@attestry/core/internal/schema";
+import { looseObject, type Schema, textMatching, tryParseJson, v, withParser } from "@attestry/core/internal/schema";
 import { describeConnectionFailure } from "@attestry/core/internal/tls-error";
 import { withFailover } from "./node-failover.ts";
 import type { ExpectedChain } from "./node-survey.ts";
 import { bytesSchema, checkRpcResult, quantitySchema } from "./rpc-results.ts";
-import type { Rpc, RpcError, RpcResponse } from "./rpc-types.ts";
+import type { Rpc, RpcResponse } from "./rpc-types.ts";
 
-export type { Rpc, RpcError, RpcResponse };
+export type { Rpc, RpcResponse };
 
 /**
  * A node's JSON-RPC address; the addresses of several nodes of one chain, in order of preference; or a client. Callers that
@@ -161,11 +153,6 @@ export function parseQuantity(value: unknown, label: string): bigint {
 /** DATA of the JSON-RPC encoding as bytes. @throws UNAVAILABLE_LEDGER when it is not valid */
 export function parseData(value: unknown, label: string): Uint8Array {
   return checkRpcResult(value, bytesSchema, label);
-}
-
-/** @throws UNAVAILABLE_LEDGER when it is not an object */
-export function asRecord(value: unknown, label: string): Readonly<Record<string, unknown>> {
-  return checkRpcResult(value, anyObject, label);
 }
 
 export function toQuantity(value: bigint | number): string {

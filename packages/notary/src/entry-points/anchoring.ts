@@ -1,13 +1,8 @@
 /** Anchors on ledgers and at time stamp authorities. */
 
-export { type AnchorSources, anchorCollection } from "../notary/anchoring/anchor-collection.ts";
-export {
-  createAnchorSealCheck,
-  type IsAnchorSealed,
-  listAnchors,
-  sealAnchor,
-} from "../notary/anchoring/anchor-seals.ts";
-export { type AnchorTables, anchorsSchema } from "../notary/anchoring/anchors-schema.ts";
+export { anchorCollection } from "../notary/anchoring/anchor-collection.ts";
+export { createAnchorSealCheck } from "../notary/anchoring/anchor-seals.ts";
+export { anchorsSchema } from "../notary/anchoring/anchors-schema.ts";
 export { cordaLedger } from "../notary/anchoring/corda.ts";
 export { type EvmLedgerSettings, evmLedger } from "../notary/anchoring/evm/evm-ledger.ts";
 export { guardLocalHost } from "../notary/anchoring/evm/guard-local-host.ts";

@@ -1,4 +1,4 @@
 /** Writing and editing the settings file. */
 
 export { fileTag, parseSettingsDocument, readSettingsText } from "../settings/settings-document.ts";
-export { formatSettings, type NewSettings } from "../settings/settings-template.ts";
+export { formatSettings } from "../settings/settings-template.ts";

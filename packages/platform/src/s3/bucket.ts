@@ -8,8 +8,6 @@ import { type EncryptionOptions, toEncryptionHeaders } from "./s3-encryption.ts"
 import { createS3Client, maxObjectBytes, type S3Response } from "./s3-requests.ts";
 import { xmlTextOf } from "./s3-xml.ts";
 
-export { isS3Address } from "./s3-address.ts";
-
 export interface BucketOptions extends EncryptionOptions {
   /** `s3://BUCKET` or `s3://BUCKET/FOLDER` */
   readonly url: string;

@@ -3,7 +3,7 @@
 export { ActionForm } from "../parts/action-form.tsx";
 export { Alert } from "../parts/alert.tsx";
 export { Breadcrumb } from "../parts/breadcrumb.tsx";
-export { Button, SubmitButton } from "../parts/button.tsx";
+export { Button } from "../parts/button.tsx";
 export { Checkbox } from "../parts/checkbox.tsx";
 export { FailureAlert } from "../parts/failure-alert.tsx";
 export { ChoiceField, Field, TextField } from "../parts/field.tsx";

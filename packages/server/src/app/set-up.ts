@@ -6,7 +6,7 @@ import { agencyFileSchema } from "./agency.ts";
 
 export { findMailProvider } from "@attestry/notary/internal/notices";
 export { checkNoDemo, checkNoWitness, createDataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
-export { formatSettings, type NewSettings } from "@attestry/platform/internal/settings";
+export { formatSettings } from "@attestry/platform/internal/settings";
 export { listSectionFiles, parseOption } from "@attestry/platform/internal/settings-file";
 export { findMountPoint, type MountTable, readMountTable, writePrivateFile } from "@attestry/platform/internal/system";
 export { checkTlsDates, findNameProblem, toTlsOptions } from "@attestry/platform/internal/tls";

@@ -6,7 +6,7 @@ import type { CordaAnchor } from "./corda-anchor.ts";
 import type { CordaLedger } from "./corda-ledger.ts";
 
 /** Checks a Corda anchor against the trusted ledgers. The code that does so is loaded on first use. */
-export async function checkCordaAnchor(
+async function checkCordaAnchor(
   anchor: CordaAnchor,
   checkpoint: AnchoredCheckpoint,
   ledgers: readonly CordaLedger[],

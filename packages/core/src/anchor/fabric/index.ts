@@ -13,4 +13,4 @@ export {
   readChannelHeader,
 } from "./fabric-block.ts";
 export { signedByQuorum } from "./orderers.ts";
-export { encodeProto, type ProtoField, type ProtoMessage, parseProto } from "./protobuf.ts";
+export { encodeProto, type ProtoMessage, parseProto } from "./protobuf.ts";

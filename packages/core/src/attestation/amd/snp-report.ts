@@ -23,7 +23,7 @@ export interface SnpReport {
   readonly signature: Uint8Array;
 }
 
-export const snpReportLength = 1184;
+const snpReportLength = 1184;
 const signedLength = 0x2a0;
 const signingKeys = ["VCEK", "VLEK"] as const;
 

@@ -46,7 +46,7 @@ export interface MonitorOptions extends Omit<HttpOptions, "token"> {
   readonly issuers?: readonly string[] | undefined;
   /**
    * If it is given, the roots of the map of current state are checked, unless monitoring began after the first entry.
-   * Call `createMonitorMap()` once, and give its result to every pass.
+   * Give the same map to every pass.
    */
   readonly map?: MonitorMap | undefined;
   /**

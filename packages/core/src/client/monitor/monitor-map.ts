@@ -3,8 +3,7 @@ import { encodeHex } from "../../bytes.ts";
 import { parseThumbprintUri } from "../../cose/cose-key.ts";
 import { generationsOf } from "../../log-keys/key-history.ts";
 import { addAndCompare } from "../../map/rebuild.ts";
-import { createStateMap, type StateMap } from "../../map/state-map.ts";
-import { emptyRoot } from "../../merkle/hash.ts";
+import type { StateMap } from "../../map/state-map.ts";
 import type { Observations } from "./monitor-types.ts";
 import type { ServedLog } from "./served-log.ts";
 
@@ -17,20 +16,6 @@ export interface MonitorMap {
   readonly isFull: boolean;
   /** Empties the map. */
   reset(): void;
-}
-
-/** A map in memory only. It can serve several passes, but is lost when the process ends. */
-export function createMonitorMap(): MonitorMap {
-  const createEmptyState = (): Pick<MonitorMap, "map" | "covered"> => ({
-    map: createStateMap(),
-    covered: { size: 0, rootHash: emptyRoot },
-  });
-  const monitorMap: MonitorMap = {
-    ...createEmptyState(),
-    isFull: false,
-    reset: () => void Object.assign(monitorMap, createEmptyState()),
-  };
-  return monitorMap;
 }
 
 /** Adds the log's next entries to the map, up to the end of their entry bundle. */

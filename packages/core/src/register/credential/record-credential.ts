@@ -97,7 +97,7 @@ export async function issueCredential(content: CredentialContent, signer: Signer
 }
 
 /** Whether a file's text looks like a credential. */
-export function isCredential(text: string): boolean {
+function isCredential(text: string): boolean {
   return text.length < maxCredentialLength && /^eyJ[\w-]*\.[\w-]+\.[\w-]+~[\w~.-]*\s*$/.test(text);
 }
 

@@ -1,6 +1,6 @@
 /** What a sample shows of how its days are written, and what a person must still say. */
 import { hasShortYear, listFittingPatterns, orderOfPattern } from "../../table/cells/date-pattern.ts";
-import { type DayOrder, inferDayOrder } from "../../table/cells/parse-day.ts";
+import { inferDayOrder } from "../../table/cells/parse-day.ts";
 import type { FeedMapping } from "../feed-mapping.ts";
 
 export type DateChoices = Pick<FeedMapping, "dates" | "datePattern" | "firstYear">;
@@ -13,9 +13,6 @@ export function guessDateChoices(days: readonly string[]): DateChoices {
   const dates = inferDayOrder([...days, "01/02/2000"]);
   return dates === undefined ? {} : { dates };
 }
-
-/** @deprecated Use `guessDateChoices`. This assumes the American order, unless one of the days shows another. */
-export const guessDayOrder = (days: readonly string[]): DayOrder => guessDateChoices(days).dates ?? "month-day-year";
 
 export function listDateQuestions(
   { dates, datePattern, firstYear }: DateChoices,

@@ -43,7 +43,7 @@ test("no source file of core, the server or the command knows a register by its 
   // A step has a member called `instruments`, so that word counts only beside the word "register".
   const names = [...loadTemplates().keys()].filter((name) => name !== "instruments").join("|");
   const knows = new RegExp(
-    `(["'\`])(${names})\\1|[{,]\\s*(${names}):|[rR]egister\\w*:? (?:[!=]?==? )?"instruments"|(?<!function )\\b(isDeclared|isCertifyStep)\\(|[!=]== courtRegister`,
+    `(["'\`])(${names})\\1|[{,]\\s*(${names}):|[rR]egister\\w*:? (?:[!=]?==? )?"instruments"|[!=]== courtRegister`,
   );
   const found = files.flatMap((file) =>
     readFileSync(join(repositoryRoot, file), "utf8")

@@ -1,6 +1,5 @@
 /** `@attestry/server/backup`: backups, restores and moves of a notary. */
 export { type BackupResult, backUp } from "./backup.ts";
-export type { BackupOptions } from "./backup-options.ts";
 export { findNewerBackup, type NewerCopy } from "./newer-copies.ts";
 export type { BackupStore, BlobLocation, BucketSettings } from "./repository/backup-store.ts";
 export type { BackupLocation } from "./repository/repository.ts";
