@@ -26,6 +26,7 @@ const notBundled = [
   ...["pg", "@grpc/grpc-js"], // add-ons
   "@foundry-rs/anvil", // only its binaries are used, which npm installs
   ...["openapi-types", "@types/dom-mediacapture-transform", "@types/dom-webcodecs", "@types/emscripten"], // only types
+  "temporal-spec", // the same
   // The parts of libraries that import these are not used.
   ...["@scure/bip32", "@scure/bip39", "isows", "lit", "ox", "parsedbf", "pino-abstract-transport"],
   ...["real-require", "require-from-string", "unzipper-esm", "worker-f", "ws"],
