@@ -99,7 +99,7 @@ export function configure(command: Command): void {
     .command("absence")
     .description("Proves that a register has no record of that number, or checks such a proof without a network.")
     .argument("<register>", "the register's name")
-    .argument("<record>", "the number; the server also looks for other spellings, such as P-0042 for P-42")
+    .argument("<record>", "the number; the server ignores case, separators and leading zeros, so P-42 finds P-0042")
     .option("--out <file>", "save the proof")
     .addOption(
       new Option(

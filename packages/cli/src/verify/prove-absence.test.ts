@@ -7,12 +7,12 @@ import { startTestServer, temporaryFolder } from "../../../server/test-kit/notar
 import { serveFolder } from "../../test-kit/mirror.ts";
 import { run, runJson } from "../../test-kit/program.ts";
 
-test("absence is proved only if no record has the number in any spelling", async (t) => {
+test("absence is proved only if no record has the number, apart from case, separators and leading zeros", async (t) => {
   const home = temporaryFolder(t);
   const server = await startTestServer(t);
   const at = ["--server", server.url, "--data", server.data];
   const holders = [{ name: "Ana Moreau", share: [1, 1] as const }];
-  const records = ["P-0042", "02-022-003", "7-1-5", "Mill"].map((number) => ({ number, holders }));
+  const records = ["P-0042", "02-022-003", "7-1-5", "Mill", "Lot 7 Block 2"].map((number) => ({ number, holders }));
   await createRegisterClient({ url: server.url, token: server.token }).importRecords("land", {
     records: [...records, { number: "T-9", holders, parcels: [{ number: "L-0077" }] }],
   });
@@ -27,6 +27,7 @@ test("absence is proved only if no record has the number in any spelling", async
       "02-022-003": ["2-22-3", "02022003", "2022003"],
       "7-1-5": ["007001005"],
       Mill: ["MILL"],
+      "Lot 7 Block 2": ["lot 7, block 02"],
       "T-9": ["L-77", "77", "parcel 77"],
     };
     for (const [record, numbers] of Object.entries(spellings))
@@ -39,7 +40,7 @@ test("absence is proved only if no record has the number in any spelling", async
   });
 
   await t.test("a number that only looks similar is absent", async () => {
-    for (const number of ["P-420", "P-402", "P-4", "Q-42", "71-5-0", "0", "-", "1".repeat(200)])
+    for (const number of ["P-420", "P-402", "P-4", "Q-42", "71-5-0", "Lot 7, Blk 2", "0", "-", "1".repeat(200)])
       assert.equal((await prove("land", number, ...at)).code, 0, number);
   });
 

@@ -1,6 +1,6 @@
 /**
  * The map proves absence for one exact spelling of a number, but people write P-42 for P-0042. So the server gives that
- * proof only if no record has the number in any spelling that a search accepts.
+ * proof only if no record has the number apart from case, separators and leading zeros. Abbreviations are not compared.
  */
 import { AttestryError } from "@attestry/core";
 import type { RecordName } from "@attestry/core/map";
