@@ -1,14 +1,16 @@
 /** No page says "in force" from an old answer: it asks again, and says when it asked. */
+import assert from "node:assert/strict";
 import { rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
-import type { Page } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { officeAt, paper, startInstruments } from "../../registers/test-kit/counter.ts";
 import { codeAddressOf, openCourt } from "../../registers/test-kit/court.ts";
 import { temporaryFolder } from "../../server/test-kit/notary.ts";
 import { look, openPage, startPortal } from "../test-kit/browser.ts";
-import { register } from "../test-kit/records.ts";
+import { register, relationTo, type TestFile, testFile } from "../test-kit/records.ts";
+import { createZip } from "./zip.ts";
 
 const api = "**/v1/**";
 const minuteMs = 60_000;
@@ -21,6 +23,29 @@ const occasions: Readonly<Record<string, (page: Page) => Promise<unknown>>> = {
   "gets its network back": (page) => page.evaluate(() => dispatchEvent(new Event("online"))),
   "stays visible for a minute": (page) => page.clock.fastForward(minuteMs),
 };
+
+/** The answer stays, with its time, while requests hang and after they fail. The page recovers with the network. */
+async function checkAnswerStays(page: Page, answer: Locator): Promise<void> {
+  await answer.waitFor();
+  const context = page.context();
+  const failure = page.getByText("Could not ask again.");
+  const readTime = () => page.locator("[data-asked] time").first().getAttribute("datetime");
+  const time = await readTime();
+
+  const { promise: signalLost, resolve: loseSignal } = Promise.withResolvers<void>();
+  await context.route(api, (route) => signalLost.then(() => route.abort()));
+  await Promise.all([context.waitForEvent("request"), page.clock.fastForward(10 * minuteMs)]);
+  assert.ok(await answer.isVisible());
+  loseSignal();
+  await failure.waitFor();
+  assert.deepEqual([await answer.isVisible(), await readTime()], [true, time]);
+  await look(page, "answer-stays");
+
+  await context.unrouteAll();
+  await page.clock.fastForward(minuteMs);
+  await failure.waitFor({ state: "detached" });
+  assert.ok(await answer.isVisible());
+}
 
 test("every page that says “in force” asks again, and stops saying it without a new answer", async (t) => {
   const server = await startPortal(t);
@@ -66,6 +91,7 @@ test("every page that says “in force” asks again, and stops saying it withou
         await context.route(api, (route) => route.abort());
         await occasion(page);
         await inForce.waitFor({ state: "detached" });
+        assert.equal(await page.getByText("Checked on").count(), 0);
         await context.unrouteAll();
         await occasion(page);
         await inForce.waitFor();
@@ -87,6 +113,16 @@ test("every page that says “in force” asks again, and stops saying it withou
     rmSync(path);
     await page.clock.fastForward(minuteMs);
     await page.locator(".verdict[data-outcome=verified][data-standing=unknown]").waitFor();
+
+    // A request that throws does not end the asking.
+    for (const _ of [1, 2]) {
+      const time = await askedAt.nth(1).getAttribute("datetime");
+      await page.clock.fastForward(minuteMs);
+      await askedAt
+        .nth(1)
+        .and(page.locator(`:not([datetime="${time}"])`))
+        .waitFor();
+    }
   });
 });
 
@@ -94,6 +130,7 @@ test("a court order's page follows the order, and tells no connection from an un
   const server = await startPortal(t);
   const page = await openPage(t, server.url, { width: "phone" });
   if (page === undefined) return;
+  await page.clock.install();
   const court = await openCourt(server);
   await court.enter("PO-1");
   const address = codeAddressOf(await court.issueCopy("PO-1"));
@@ -102,21 +139,72 @@ test("a court order's page follows the order, and tells no connection from an un
 
   await page.goto(address.href);
   await shows("In force");
-  await court.take("PO-1", "set-aside");
-  await returnToPage();
-  await shows(/^Vacated/);
 
   await page.context().route(api, (route) => route.fulfill({ status: 503 }));
   await returnToPage();
   await shows("No connection to the court");
+  assert.match(await page.locator("[data-asked]").innerText(), /^Last tried on /);
   await page.locator(".site-header__languages [lang=es]").click();
   await shows("Sin conexión con el tribunal");
   await look(page, "order-no-connection-es");
   await page.context().unrouteAll();
+
+  await court.take("PO-1", "set-aside");
+  await page.goto(`${address}&lang=en`);
+  await shows(/^Vacated/);
+  await checkAnswerStays(page, page.getByRole("heading", { name: /^Vacated/ }));
 
   const code = address.searchParams.get("order") ?? "";
   address.searchParams.set("order", `${code.startsWith("a") ? "b" : "a"}${code.slice(1)}`);
   await page.goto(`${address}&lang=en`);
   await shows("Unknown code");
   await look(page, "order-unknown-code");
+  await checkAnswerStays(page, page.getByRole("heading", { name: "Unknown code" }));
+});
+
+test("every page keeps saying that a document has ended when the signal drops", async (t) => {
+  const server = await startPortal(t);
+  const page = await openPage(t, server.url, { width: "phone" });
+  if (page === undefined) return;
+  await page.clock.install();
+
+  const revoked = await register(server);
+  await register(server, { claims: { relation: relationTo(revoked, "revokes", "Recorded twice") } });
+  const { record, clerk } = officeAt(server.url, await startInstruments(server));
+  const { number } = await record(await paper("LIEN"), "lien", "PINE, JO", "ACME");
+  await clerk.correct(number, { version: 1, note: "Struck", voidedBy: "77", refersOutside: true });
+  await clerk.paper(number, "certified-copy");
+  const drop = async (...files: TestFile[]): Promise<void> => {
+    await page.goto(server.url);
+    await page.locator(".file-drop input").first().setInputFiles(files);
+  };
+
+  const pages: Readonly<Record<string, () => Promise<unknown>>> = {
+    "an extract": () => page.goto(`${server.url}/registers/instruments/extracts/${number}?version=2`),
+    "a certified copy": () => page.goto(`${server.url}/registers/instruments/copies/${number}?version=2`),
+    "an entry": () => page.goto(`${server.url}/entry/${revoked.index}`),
+    "a checked file": () => drop(revoked.file),
+    "a checked file with its proof": () => drop(revoked.file, revoked.proof),
+  };
+  const ended = page.locator("[data-standing=ended]");
+  for (const [name, open] of Object.entries(pages))
+    await t.test(name, async () => {
+      await open();
+      await checkAnswerStays(page, ended);
+    });
+
+  await t.test("an archive keeps its revoked document, and no longer calls the other in force", async () => {
+    const { file } = await register(server, { name: "other.pdf" });
+    const zip = await createZip(
+      [revoked.file, file].map(({ name, buffer }) => ({ name, content: new Blob([new Uint8Array(buffer)]) })),
+    );
+    await drop(testFile("deeds.zip", await zip.bytes()));
+    const inForce = page.locator("li[data-standing=in_force]");
+    await inForce.waitFor();
+
+    await page.context().route(api, (route) => route.abort());
+    await page.clock.fastForward(60 * minuteMs);
+    await ended.getByText("Could not ask again.").waitFor();
+    assert.equal(await inForce.count(), 0);
+  });
 });

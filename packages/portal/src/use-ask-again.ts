@@ -10,23 +10,23 @@ const tickMs = 5000;
 /**
  * Calls `askAgain` when the answer is a minute old, when the page returns to the foreground, and when the network
  * returns. "Pause automatic updates" does not apply, since the page would then mislead.
- * @param answeredAt when the last request ended, with or without success, in milliseconds of Unix time
+ * @param triedAt when the last request ended, with or without success, in milliseconds of Unix time
  * @param isCostly whether asking reads a large file or many files again. It is then done once an hour, and no sooner
  * @returns whether the answer is too old to rely on while the next is awaited, as after a long time in the background
  */
-export function useAskAgain(answeredAt: number | undefined, askAgain: () => void, isCostly = false): boolean {
-  const [oldAnswerTime, setOldAnswerTime] = useState<number>();
+export function useAskAgain(triedAt: number | undefined, askAgain: () => void, isCostly = false): boolean {
+  const [oldTime, setOldTime] = useState<number>();
   const latestAsk = useRef(askAgain);
   latestAsk.current = askAgain;
 
   useEffect(() => {
-    if (answeredAt === undefined) return;
+    if (triedAt === undefined) return;
     const intervalMs = isCostly ? 60 * minuteMs : minuteMs;
     let hasAsked = false;
 
     const check = (event?: Event): void => {
-      const ageMs = Math.abs(Date.now() - answeredAt); // the clock may have been set back
-      if (ageMs > intervalMs + minuteMs) setOldAnswerTime(answeredAt);
+      const ageMs = Math.abs(Date.now() - triedAt); // the clock may have been set back
+      if (ageMs > intervalMs + minuteMs) setOldTime(triedAt);
 
       const isDue = (event !== undefined && !isCostly) || (ageMs >= intervalMs && !hasAsked);
       if (document.hidden || !isDue) return;
@@ -41,9 +41,9 @@ export function useAskAgain(answeredAt: number | undefined, askAgain: () => void
       for (const event of events) removeEventListener(event, check);
       void ticks.stop();
     };
-  }, [answeredAt, isCostly]);
+  }, [triedAt, isCostly]);
 
-  return answeredAt !== undefined && oldAnswerTime === answeredAt;
+  return triedAt !== undefined && oldTime === triedAt;
 }
 
 /** An old answer does not show that a paper is in force. It still shows everything else. */

@@ -1,15 +1,40 @@
-/** Says when the page got its answer. The time changes every minute, so screen readers do not announce it. */
+/** Says when the page got its answer, and when asking failed. The times change every minute, so screen readers do not announce them. */
 import type { VNode } from "preact";
+import { type AskTimes, triedAtOf } from "../follow-answer.ts";
 import { useShell } from "../shell.ts";
 import { Time } from "./time.tsx";
 
-/** @param time milliseconds of Unix time */
-export function AskedAt({ time }: { readonly time: number | undefined }): VNode | null {
-  const { words } = useShell();
-  if (time === undefined) return null;
+interface AskedAtProps {
+  readonly times: AskTimes;
+}
+
+export function AskedAt({ times }: AskedAtProps): VNode | null {
+  if (triedAtOf(times) === undefined) return null;
   return (
     <p data-asked aria-live="off">
-      {words.checkedOn} <Time at={Math.floor(time / 1000)} />
+      <AskedText times={times} />
     </p>
+  );
+}
+
+export function AskedText({ times: { answeredAt, failedAt } }: AskedAtProps): VNode {
+  const { words } = useShell();
+  const line = (label: string, time: number | undefined): VNode | undefined =>
+    time === undefined ? undefined : (
+      <>
+        {label} <Time at={Math.floor(time / 1000)} />
+      </>
+    );
+  return (
+    <>
+      {line(words.checkedOn, answeredAt)}
+      {answeredAt !== undefined && failedAt !== undefined && (
+        <>
+          <br />
+          <strong>{words.couldNotAskAgain}</strong>{" "}
+        </>
+      )}
+      {line(words.lastTriedOn, failedAt)}
+    </>
   );
 }

@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import { agency } from "../../agency.ts";
+import { triedAtOf } from "../../follow-answer.ts";
 import type { PageProps } from "../../page-props.ts";
 import { AgencyContact } from "../../parts/agency-contact.tsx";
 import { Alert } from "../../parts/alert.tsx";
@@ -79,11 +80,11 @@ interface EntryResultProps {
 
 function EntryResult({ words, index, state, result, onFiles }: EntryResultProps): VNode | null {
   const { outcome, report, basis, record, ended } = result;
-  const { contents, file, isUserInitiated, answeredAt } = state;
+  const { contents, file, isUserInitiated } = state;
   const heading = useRef<HTMLHeadingElement>(null);
   useEffect(() => {
     if (isUserInitiated) heading.current?.focus(); // the focus moves only after the user has done something
-  }, [isUserInitiated, answeredAt]);
+  }, [isUserInitiated, triedAtOf(state)]);
   if (report === undefined && result.outcome === "not_found") return null;
   const { verdicts } = words;
   const relation = isProven(result) ? report?.statement?.relation : undefined;
@@ -113,7 +114,7 @@ function EntryResult({ words, index, state, result, onFiles }: EntryResultProps)
         {report?.later.map((later) => (
           <LaterStatementNote key={later.index} words={verdicts} later={later} signer={report.statement?.issuer} />
         ))}
-        <AskedAt time={answeredAt} />
+        <AskedAt times={state} />
       </VerdictBanner>
       <VerdictSummary words={verdicts} result={result} file={file} proofName={`entry-${index}.proof`} />
       {report?.statement !== undefined && !isScan && (

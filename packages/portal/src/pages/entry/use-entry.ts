@@ -3,6 +3,7 @@
  */
 import type { NotaryStatus } from "@attestry/core/client";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { type AskTimes, followAnswer, triedAtOf } from "../../follow-answer.ts";
 import { hashFile } from "../../hash/hash-file.ts";
 import { notary } from "../../notary-api.ts";
 import { useAskAgain } from "../../use-ask-again.ts";
@@ -12,10 +13,8 @@ import { requestVerification } from "../../verify/verifier.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { type ProofContents, readProofContents } from "./proof-contents.ts";
 
-export interface EntryState {
+export interface EntryState extends AskTimes {
   readonly result?: VerifyResult | undefined;
-  /** When the last request ended, in milliseconds of Unix time. */
-  readonly answeredAt?: number;
   /** The proof's contents; absent without a proof. */
   readonly contents?: ProofContents;
   /** The file that is being read, and the progress. */
@@ -37,6 +36,7 @@ export interface EntryView {
 export function useEntry(index: number): EntryView {
   const [state, setState] = useState<EntryState>({});
   const latestRequest = useRef(0);
+  const lastAnswer = useRef<EntryState>(undefined);
 
   const runVerification = useCallback(
     async (isUserInitiated: boolean, file?: File, knownHash?: string): Promise<void> => {
@@ -53,25 +53,26 @@ export function useEntry(index: number): EntryView {
         hash = await hashFile(file, { onBytes }).catch(() => undefined); // harmless: reported
         if (hash === undefined) return show({ problem: "unreadable" });
       }
-      show({
-        ...(await verifyEntry(index, hash)),
-        answeredAt: Date.now(),
-        isUserInitiated,
-        file: file && hash ? { content: file, hash } : undefined,
-      });
+
+      const next = { ...(await verifyEntry(index, hash)), file: file && hash ? { content: file, hash } : undefined };
+      if (latestRequest.current !== requestId) return;
+      const last = lastAnswer.current;
+      lastAnswer.current = followAnswer<EntryState>(last && holdsFor(last, hash) ? last : undefined, next);
+      show({ ...lastAnswer.current, isUserInitiated });
     },
     [index],
   );
 
   useEffect(() => {
     setState({});
+    lastAnswer.current = undefined;
     void runVerification(false);
     return () => {
       latestRequest.current += 1;
     };
   }, [runVerification]);
 
-  const isOld = useAskAgain(state.answeredAt, () => runVerification(false, state.file?.content, state.file?.hash));
+  const isOld = useAskAgain(triedAtOf(state), () => runVerification(false, state.file?.content, state.file?.hash));
   const result = useShownResult(state.result, isOld);
 
   return {
@@ -81,6 +82,11 @@ export function useEntry(index: number): EntryView {
       if (file !== undefined) void runVerification(true, file);
     },
   };
+}
+
+/** Whether an answer is about the file with that hash. An entry that has ended has ended for every file. */
+function holdsFor({ file, result }: EntryState, hash: string | undefined): boolean {
+  return file?.hash === hash || (file === undefined && result?.standing.state === "ended");
 }
 
 async function verifyEntry(index: number, hash: string | undefined): Promise<EntryState> {

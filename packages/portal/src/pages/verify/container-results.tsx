@@ -5,6 +5,7 @@ import { isClipReport } from "@attestry/core/internal/clip-report";
 import type { ManifestReport } from "@attestry/core/manifest";
 import type { Ref, VNode } from "preact";
 import type { Language } from "../../language.ts";
+import { AskedText } from "../../parts/asked-at.tsx";
 import { Button } from "../../parts/button.tsx";
 import { Icon, type IconName } from "../../parts/icons.tsx";
 import { isOnlyStored } from "../../parts/verdict-headline.ts";
@@ -164,6 +165,11 @@ export function ContainerResults({
                 <strong>{titleOf(document)}</strong>
                 <bdi>{document.name}</bdi>
                 {reasonOf(document)}
+                {document.answeredAt !== undefined && document.failedAt !== undefined && (
+                  <span class="contents__difference">
+                    <AskedText times={document} />
+                  </span>
+                )}
                 {document.result?.isTrackView && (
                   <span class="contents__difference">
                     {describeTrackView(document, { en, es }[language].trackView)}

@@ -78,7 +78,7 @@ export function Page({ words, route }: PageProps<VerifyWords>): VNode {
       {stage.kind === "checking" && <Progress label={words.checking} fraction={undefined} />}
       {stage.kind === "done" && !container?.documents.length ? (
         <VerificationResult words={words} subject={stage.subject} result={stage.result} headingRef={heading}>
-          <AskedAt time={stage.answeredAt} />
+          <AskedAt times={stage} />
           <LazyOutdatedTrust result={stage.result} onReplaced={repeat} />
           {containerResults}
         </VerificationResult>

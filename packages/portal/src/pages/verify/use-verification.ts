@@ -2,6 +2,7 @@
 
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { useCallback, useEffect, useRef, useState } from "preact/hooks";
+import { type AskTimes, followAnswer, triedAtOf } from "../../follow-answer.ts";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
 import { standingNow, useAskAgain } from "../../use-ask-again.ts";
@@ -49,15 +50,20 @@ export type VerificationStage =
   | { readonly kind: "checking" }
   /** The file is being compared with the signed recording. */
   | { readonly kind: "comparing"; readonly name: string; readonly bytesRead: number; readonly size: number }
-  | { readonly kind: "folder"; readonly container: Container; readonly answeredAt: number }
-  | {
-      readonly kind: "done";
-      readonly subject: VerificationSubject;
-      readonly result: VerifyResult;
-      readonly container: Container | undefined;
-      /** In milliseconds of Unix time. */
-      readonly answeredAt: number;
-    };
+  | FolderStage
+  | DoneStage;
+
+interface FolderStage extends AskTimes {
+  readonly kind: "folder";
+  readonly container: Container;
+}
+
+interface DoneStage extends AskTimes {
+  readonly kind: "done";
+  readonly subject: VerificationSubject;
+  readonly result: VerifyResult;
+  readonly container: Container | undefined;
+}
 
 export interface Verification {
   readonly stage: VerificationStage;
@@ -91,8 +97,10 @@ export function useVerification(link: EntryLink | undefined): Verification {
     }
   }, []);
 
-  /** @param isQuiet leaves the last result on the page until the new one is there */
-  const verifySubject = useCallback(async (next: VerificationSubject, signal: AbortSignal, isQuiet = false) => {
+  /** @param last what the page shows, if it is asking again */
+  const verifySubject = useCallback(async (next: VerificationSubject, signal: AbortSignal, last?: DoneStage) => {
+    // A list of documents is taken off the page while it is checked again. A single result stays.
+    const isQuiet = last !== undefined && last.container === undefined;
     if (!isQuiet) setStage({ kind: "checking" });
     const { file, proof, link: entryLink } = next;
     const input = {
@@ -112,11 +120,12 @@ export function useVerification(link: EntryLink | undefined): Verification {
     const view = result.contents && (await import("./containers.ts"));
     if (signal.aborted) return;
     subject.current = next;
-    const container = view && { documents: view.documentsIn(result), view };
-    setStage({ kind: "done", subject: next, result, container, answeredAt: Date.now() });
+    const documents = view?.followDocuments(last?.container?.documents, view.documentsIn(result)) ?? [];
+    const answer = followAnswer<Pick<DoneStage, "result">>(last, { result });
+    setStage({ ...answer, kind: "done", subject: next, container: view && { documents, view } });
   }, []);
 
-  const verifyDroppedFolder = async (files: readonly File[], signal: AbortSignal): Promise<void> => {
+  const verifyDroppedFolder = async (files: readonly File[], signal: AbortSignal, last?: Container): Promise<void> => {
     setStage({ kind: "checking" });
     const onBytes = (name: string, bytesRead: number, size: number): void => {
       if (!signal.aborted) setStage({ kind: "hashing", name, bytesRead, size });
@@ -126,7 +135,12 @@ export function useVerification(link: EntryLink | undefined): Verification {
     if (signal.aborted) return;
     subject.current = { folder: files };
     if (documents === undefined) setStage({ kind: "idle", problem: "largeFolder" });
-    else setStage({ kind: "folder", container: { documents, view }, answeredAt: Date.now() });
+    else
+      setStage({
+        kind: "folder",
+        container: { documents: view.followDocuments(last?.documents, documents), view },
+        answeredAt: Date.now(),
+      });
   };
 
   const waitsForFile = stage.kind === "done" ? isWaitingForFile(stage) : subject.current.file === undefined;
@@ -165,12 +179,15 @@ export function useVerification(link: EntryLink | undefined): Verification {
     else setStage((current) => (current.kind === "idle" ? { kind: "idle" } : current)); // the problem may be cured
   };
 
-  // A list of documents is taken off the page while it is checked again. A single result stays.
-  const answer = "answeredAt" in stage ? stage : undefined;
+  const answer = "container" in stage ? stage : undefined;
   const askAgain = (): unknown =>
-    answer?.container ? repeat() : run((signal) => verifySubject(subject.current, signal, true));
+    run((signal) =>
+      answer?.kind === "folder"
+        ? verifyDroppedFolder(subject.current.folder ?? [], signal, answer.container)
+        : verifySubject(subject.current, signal, answer),
+    );
   const isCostly = answer?.container !== undefined || (subject.current.file?.size ?? 0) > maxCheapBytes;
-  const isOld = useAskAgain(answer?.answeredAt, askAgain, isCostly);
+  const isOld = useAskAgain(triedAtOf(answer), askAgain, isCostly);
   const result = useShownResult(stage.kind === "done" ? stage.result : undefined, isOld);
 
   return {
@@ -217,7 +234,11 @@ async function readProofBytes(file: File): Promise<Uint8Array> {
 /** If asking again fails, as when the file was moved meanwhile, the last result stays, but no longer says "in force". */
 function stageAfterFailure(stage: VerificationStage, error: unknown): VerificationStage {
   if (stage.kind !== "done") return { kind: "idle", problem: problemOf(error) };
-  return { ...stage, result: { ...stage.result, standing: standingNow(stage.result.standing, true) } };
+  return {
+    ...stage,
+    result: { ...stage.result, standing: standingNow(stage.result.standing, true) },
+    failedAt: Date.now(),
+  };
 }
 
 function problemOf(error: unknown): VerificationProblem {

@@ -11,6 +11,7 @@ import {
   withFolderComparison,
 } from "@attestry/core/internal/judge";
 import { isCompanion, maxCompanionLength, maxManifestLength, type PresentFile } from "@attestry/core/manifest";
+import { type AskTimes, followAnswer } from "../../follow-answer.ts";
 import { hashFile } from "../../hash/hash-file.ts";
 import { serverUrl } from "../../mirror.ts";
 import { pathOf, readSkippedFiles } from "../../parts/dropped-files.ts";
@@ -20,7 +21,7 @@ import { requestVerification } from "../../verify/verifier.ts";
 import type { VerifyInput, VerifyResult } from "../../verify/verify-messages.ts";
 import { maxProofLength } from "./classify-files.ts";
 
-export interface DocumentResult {
+export interface DocumentResult extends AskTimes {
   readonly name: string;
   /** The document, and its proof file if it has one. */
   readonly files: readonly File[];
@@ -53,6 +54,16 @@ export function documentsIn({ contents = [] }: VerifyResult): DocumentResult[] {
       result: extracted?.answer,
       files: extracted === undefined ? [] : filesOf(name, extracted.bytes as BlobPart, proof as BlobPart | undefined),
     })),
+  );
+}
+
+/** Applies `followAnswer` to each document. @param last the same list as it was shown before, if any */
+export function followDocuments(
+  last: readonly DocumentResult[] | undefined,
+  next: readonly DocumentResult[],
+): DocumentResult[] {
+  return next.map((document, index) =>
+    followAnswer(last?.[index]?.name === document.name ? last[index] : undefined, document),
   );
 }
 

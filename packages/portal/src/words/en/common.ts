@@ -56,6 +56,8 @@ export const words = {
     continues: "Certifying continues while you look at this page. Keep this tab open until it is done.",
   },
   checkedOn: "Checked on",
+  couldNotAskAgain: "Could not ask again.",
+  lastTriedOn: "Last tried on",
   problem: {
     unreachable: "The system cannot be reached.",
     mismatch:

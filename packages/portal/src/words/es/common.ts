@@ -57,6 +57,8 @@ export const words: typeof en = {
     continues: "Se sigue certificando mientras mira esta página. No cierre esta pestaña hasta que termine.",
   },
   checkedOn: "Comprobado el",
+  couldNotAskAgain: "No se pudo volver a consultar.",
+  lastTriedOn: "Último intento el",
   problem: {
     unreachable: "No se puede conectar con el sistema.",
     mismatch:

@@ -17,7 +17,7 @@ import { LabeledRows } from "../../../parts/labeled-rows.tsx";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { standingNow } from "../../../use-ask-again.ts";
-import { useCurrentAnswer } from "../../../use-current-answer.ts";
+import { unknownCodeFinding, useCurrentAnswer } from "../../../use-current-answer.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestVerification } from "../../../verify/verifier.ts";
 import type { VerifyResult } from "../../../verify/verify-messages.ts";
@@ -57,17 +57,18 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
   const { register, number } = readRoute(route);
   const issued = route.query.get("issued");
   const copy = { register, record: number, issuedAt: issued === null ? undefined : Number(issued) };
-  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
+  const version = route.query.get("version") ?? "";
+  const { value, problem, times, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
         loadCounterContext(register, undefined),
         registers.record(register, number).catch(fallbackIf(isUnknown, undefined)),
         requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
       ]),
-    `${route.path} ${issued}`,
+    `${route.path} ${issued} ${version}`,
+    ([context, record, result]) => (findCodeProblem(context, record, version, result) ? unknownCodeFinding : result),
   );
   const [context, record, result] = value ?? [];
-  const version = route.query.get("version") ?? "";
   const problemOfCode = context && result && findCodeProblem(context, record, version, result);
   const agencyName = agency?.name ?? words.thisOffice;
   return (
@@ -84,6 +85,7 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
       {problemOfCode !== undefined && (
         <Notice tone={problemOfCode === "closed" ? "open" : "bad"} heading={words[problemOfCode].heading(agencyName)}>
           <p>{words[problemOfCode].text}</p>
+          <AskedAt times={times} />
         </Notice>
       )}
       {result && problemOfCode === undefined && (
@@ -94,7 +96,7 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
           inForce={{ heading: words.current.heading(agencyName), text: words.current.text }}
         >
           {result.standing.state === "in_force" && Number(version) !== record?.version && <p>{words.changed}</p>}
-          <AskedAt time={answeredAt} />
+          <AskedAt times={times} />
         </StandingNotice>
       )}
       {context && record && problemOfCode !== "unknown" && (

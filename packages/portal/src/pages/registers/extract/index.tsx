@@ -11,13 +11,14 @@ import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useRef } from "preact/hooks";
 import { encryptedFragmentPrefix } from "../../../addresses/typed-values.ts";
+import { type AskTimes, type Finding, triedAtOf } from "../../../follow-answer.ts";
 import type { PageProps } from "../../../page-props.ts";
 import { AskedAt } from "../../../parts/asked-at.tsx";
 import { FailureAlert } from "../../../parts/failure-alert.tsx";
 import { Time } from "../../../parts/time.tsx";
 import { useShell } from "../../../shell.ts";
 import { standingNow } from "../../../use-ask-again.ts";
-import { useCurrentAnswer } from "../../../use-current-answer.ts";
+import { unknownCodeFinding, useCurrentAnswer } from "../../../use-current-answer.ts";
 import { useRemote } from "../../../use-remote.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestStatusProof, requestVerification } from "../../../verify/verifier.ts";
@@ -147,13 +148,14 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
     .get("code")
     ?.toLowerCase()
     .match(/^[0-9a-f]{12}$/)?.[0];
-  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
+  const { value, problem, times, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
         loadExtractStatus(register, number, version, fragment !== "", code),
         loadFacts(register, number, version, fragment),
       ]),
     `${route.path} ${version} ${code} ${fragment}`,
+    ([{ standing }, paperResult]): Finding => paperResult ?? { ...unknownCodeFinding, ...(standing && { standing }) },
   );
   const [pageData, paperResult] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
@@ -175,6 +177,7 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
       {doubt !== undefined && (
         <Notice tone={doubt === "unknown" ? "caution" : "bad"} heading={words.doubts[doubt].heading}>
           <p>{words.doubts[doubt].text}</p>
+          <AskedAt times={times} />
         </Notice>
       )}
       {pageData && doubt === undefined && (
@@ -184,7 +187,7 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
           standing={standing && standingNow(standing, isOld)}
           register={register}
           record={pageData.record}
-          answeredAt={answeredAt}
+          times={times}
         />
       )}
       {pageData && freezesLinks(pageData.rules) && standing?.state === "ended" && standing.reason === "replaced" && (
@@ -224,11 +227,10 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
 interface ExtractValidityProps extends Pick<ExtractPageData, "status" | "standing" | "record"> {
   readonly words: Words;
   readonly register: string;
-  /** The time of the notary's answer, in milliseconds of Unix time. */
-  readonly answeredAt: number | undefined;
+  readonly times: AskTimes;
 }
 
-interface ProvedTimeProps extends Pick<ExtractValidityProps, "words" | "answeredAt"> {
+interface ProvedTimeProps extends Pick<ExtractValidityProps, "words" | "times"> {
   readonly record: RegisterRecord;
 }
 
@@ -236,14 +238,14 @@ interface ProvedTimeProps extends Pick<ExtractValidityProps, "words" | "answered
  * Shows the time of the log's status proof, or else that of the notary's answer. Only the first answer is proved, since
  * a new status proof can add an entry to the log.
  */
-function ProvedTime({ words, record, answeredAt }: ProvedTimeProps): VNode {
-  const firstAnsweredAt = useRef(answeredAt).current;
+function ProvedTime({ words, record, times }: ProvedTimeProps): VNode {
+  const firstTriedAt = useRef(triedAtOf(times)).current;
   const { register, number, steps } = record;
   const lastEntry = steps.at(-1)?.entryIndex ?? 0;
   const fetchProvedTime = (): Promise<number | undefined> =>
     requestStatusProof({ notary: location.origin, trust: loadTrustInput(), register, record: number, lastEntry });
   const { value: time } = useRemote(fetchProvedTime, `${register} ${number} ${lastEntry}`);
-  if (time === undefined || answeredAt !== firstAnsweredAt) return <AskedAt time={answeredAt} />;
+  if (time === undefined || triedAtOf(times) !== firstTriedAt) return <AskedAt times={times} />;
   return (
     <p data-asked>
       {words.currentAsOf} <Time at={time} />. {words.proved}
@@ -251,11 +253,12 @@ function ProvedTime({ words, record, answeredAt }: ProvedTimeProps): VNode {
   );
 }
 
-function ExtractValidity({ words, status, standing, register, record, answeredAt }: ExtractValidityProps): VNode {
+function ExtractValidity({ words, status, standing, register, record, times }: ExtractValidityProps): VNode {
   if (status === undefined || standing === undefined)
     return (
       <Notice tone="caution" heading={words.unknown.heading}>
         <p>{words.unknown.text}</p>
+        <AskedAt times={times} />
       </Notice>
     );
   const isInForce = standing.state === "in_force";
@@ -270,9 +273,9 @@ function ExtractValidity({ words, status, standing, register, record, answeredAt
         inForce={isOnRecord ? undefined : words.current}
       >
         {isInForce && record !== undefined ? (
-          <ProvedTime words={words} record={record} answeredAt={answeredAt} />
+          <ProvedTime words={words} record={record} times={times} />
         ) : (
-          <AskedAt time={answeredAt} />
+          <AskedAt times={times} />
         )}
       </StandingNotice>
       {laterSteps.length > 0 && <h2>{words.registeredSince}</h2>}

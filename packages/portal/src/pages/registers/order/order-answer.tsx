@@ -27,17 +27,18 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
   const { language } = useShell();
   const { words, formatDay } = useOrderWords();
   const copy = { register, record: number, order: code };
-  const { value, problem, answeredAt, isOld } = useCurrentAnswer(
+  const { value, problem, times, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
         requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
         loadProfiles([register]),
       ]),
     code,
+    ([result]) => result,
   );
   const [result, [profile] = []] = value ?? [];
   const lastStanding = result?.standing ?? (problem && ({ state: "unknown", cause: "unanswered" } as const));
-  const standing = isOld ? undefined : lastStanding;
+  const standing = isOld && lastStanding?.state === "in_force" ? undefined : lastStanding;
   // Anybody can write any number into the address, so the page shows only the one that the register gives.
   const steps = result?.verdict === "verified" ? (result.behindSteps ?? []) : [];
   const step = steps.findLast(({ record }) => record === number) ?? steps.at(-1);
@@ -62,7 +63,7 @@ export function OrderAnswer({ register, number, code }: OrderAnswerProps): VNode
               </p>
             )}
             {standing.state !== "unknown" && standing.order && <OrderNotes order={standing.order} />}
-            <AskedAt time={answeredAt} />
+            <AskedAt times={times} />
           </Notice>
         ) : (
           <p>{words.loading}</p>
