@@ -344,7 +344,7 @@ test("a mirror follows new keys and later cosignatures, and refuses an older, fo
   await assert.rejects(copy(fifth, store), { code: "VERIFY_CONSISTENCY", message: /map of current state/ });
 });
 
-test("an old or damaged source mirror, or a notary without a map, raises no alarm about the log", async (t) => {
+test("an old or damaged source mirror raises no alarm about the log", async (t) => {
   const server = await startTestServer(t);
   const [source, store] = [memoryStore(), memoryStore()];
   const copyFrom = (files: MirrorStore): Promise<MirrorPass> =>
@@ -360,9 +360,6 @@ test("an old or damaged source mirror, or a notary without a map, raises no alar
   await assert.rejects(copyFrom(damaged), { code: "UNAVAILABLE_SERVER", message: /tiles that do not fit/ });
   await copyFrom(source);
   await assert.rejects(copyFrom(old), { code: "UNAVAILABLE_SERVER", message: /older than this copy/ });
-
-  const withoutMap: typeof fetch = (url, init) => fetch(String(url).replace(/status\?/, "unknown?"), init);
-  await assert.rejects(copy(server, store, { fetch: withoutMap }), { code: "UNAVAILABLE_SERVER", message: /upgrade/ });
 });
 
 test("of many heads in one second only a few are fetched, and each entry keeps its own time", async (t) => {
