@@ -1,15 +1,19 @@
 /** Seals certificates as they are issued, so that each verifies like any other document of this notary. */
-import { isAttestryError, sealPdf, sha256 } from "@attestry/core";
+import { isAttestryError, type StatementClaims, sealPdf, sha256 } from "@attestry/core";
 import type { EndReason } from "@attestry/core/client/judge";
 import { certificateSubject, standingSubjects } from "@attestry/core/internal/proofs";
 import { createRateLimiter, type RateLimit } from "@attestry/platform/internal/http";
-import type { EventKind } from "../access/notary-issuer.ts";
 import type { EntryStatus } from "../log/entry-status.ts";
 import type { Notary } from "./notary.ts";
 
+type EndingClaims = Pick<StatementClaims, "also">;
+
 /** Signs with the notary's own key, and registers. */
 export interface CertificateIssuer {
-  register(file: Uint8Array, claims: EventKind): Promise<{ readonly index: number }>;
+  register(
+    file: Uint8Array,
+    claims: { contentType: string; subject: string } & EndingClaims,
+  ): Promise<{ readonly index: number }>;
 }
 
 /** The ending that the certificate of an entry with each status prints. */
@@ -20,7 +24,7 @@ export const endingByStatus: Readonly<Partial<Record<EntryStatus, EndReason>>> =
 };
 
 /** Signs the ending that a certificate prints, so that the certificate does not pass an offline check. */
-export function endingClaims(pdf: Uint8Array, ending: EndReason | undefined): Pick<EventKind, "also"> {
+export function endingClaims(pdf: Uint8Array, ending: EndReason | undefined): EndingClaims {
   return ending === undefined ? {} : { also: standingSubjects({ force: ending }, sha256(pdf)) };
 }
 
