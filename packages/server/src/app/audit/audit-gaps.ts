@@ -14,6 +14,7 @@ const passingLimits = new Set<AuditLimit["code"]>([
   "uploads",
   "retained",
   "unsigned-applications",
+  "registers-not-upgraded",
   "anchors-uncounted",
   "predecessor-heads",
   "foreign-actions",
