@@ -172,6 +172,7 @@ async function findProofsAt(path: string, onProblem: (path: string, error: Attes
 async function refreshAll(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   const url = serverUrl(options.server);
   const contact = await reachNotary({ url });
+  if ("error" in contact && contact.error.code === "UNSUPPORTED_SERVER") throw contact.error;
   // This pins the notary's keys, without which the status proofs would not count offline.
   const { warnings } = checkNotary(contact, loadPinStore(dataFolder(options.data)), undefined);
   for (const warning of warnings) output.note(sanitize(describeWarning(warning, {})));

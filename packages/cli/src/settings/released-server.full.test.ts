@@ -64,6 +64,7 @@ test("a server of 0.6.0 is refused once, with the cause and the remedy", { skip 
     "verify deed.txt map.txt",
     "verify deed.txt --genuine",
     "verify new.txt",
+    "proof refresh deed.txt map.txt",
     "notarize new.txt map.txt",
     "revoke deed.txt --reason error",
     "vault hold --case CV-1 --order O1 --purpose appeal",
