@@ -19,7 +19,6 @@ import { useShell } from "../../shell.ts";
 import { useRemote } from "../../use-remote.ts";
 import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { Attachments } from "./attachments.tsx";
-import { FileRecipe, FileRecording, SameNameRecordings } from "./file-recording.tsx";
 import { headlineOf } from "./headline.ts";
 import { hasLeads, LazyLeads } from "./lazy-leads.tsx";
 import type { CopyOfRecordProps } from "./pdf-related.tsx";
@@ -49,13 +48,19 @@ export function VerificationResult({
   const [hashWithCode, setHashWithCode] = useState<string>();
   const headline = headlineOf(words, result, useShell().language, file !== undefined && file.hash === hashWithCode);
   const recording = useMemo(() => withNamedSigners(words, result), [words, result]);
+
+  // Few files are recordings, so their views are loaded on demand.
+  const isRecording = Boolean(recording ?? report?.statement?.isRecording);
+  const needsViews = isRecording || report?.statement?.recipe !== undefined;
+  const { value: views, problem } = useRemote(
+    async () => (needsViews ? import("./file-recording.tsx") : undefined),
+    String(needsViews),
+  );
   return (
     <>
       <VerdictBanner words={verdictWords} result={result} headline={headline} headingRef={headingRef}>
         <VerdictNotes words={words} result={result} />
-        {(result.recording ?? report?.statement?.isRecording) && report?.statement && (
-          <SameNameRecordings statement={report.statement} />
-        )}
+        {views && isRecording && report?.statement && <views.SameNameRecordings statement={report.statement} />}
         {file !== undefined && result.revisionLength !== undefined && (
           <SaveRevisionButton words={words} file={file.content} revisionLength={result.revisionLength} />
         )}
@@ -84,9 +89,12 @@ export function VerificationResult({
         proofName={result.hasNewAnchor || (proof === undefined && !result.isProofInside) ? proofName : undefined}
       />
       {result.credential && <LazyDisclosedValues result={result} />}
-      {outcome === "verified" && report?.statement?.recipe && <FileRecipe recipe={report.statement.recipe} />}
-      {recording !== undefined && subject.file !== undefined && (
-        <FileRecording recording={recording} content={subject.file.content} />
+      {problem && <LoadError />}
+      {views && outcome === "verified" && report?.statement?.recipe && (
+        <views.FileRecipe recipe={report.statement.recipe} />
+      )}
+      {views && recording !== undefined && subject.file !== undefined && (
+        <views.FileRecording recording={recording} content={subject.file.content} />
       )}
     </>
   );
