@@ -147,7 +147,7 @@ describe("saved files", () => {
     const here = folder("mailed");
     cpSync(at("proofs"), here.home, { recursive: true });
     const { code, values } = await runJson(["verify", "deed.txt", "--offline"], here);
-    assert.deepEqual([code, values[0].verdict], [0, "verified"], JSON.stringify(values[0]));
+    assert.deepEqual([code, values[0].verdict, values[0].standing.cause], [3, "verified", "unvouched"]);
     assert.equal((await run(["inspect", "deed.txt.proof"], here)).code, 0);
   });
 });
@@ -162,7 +162,7 @@ describe("ordinary folders", () => {
     const made = await runJson(["notarize", ".", ...notaryArgs], here);
     assert.deepEqual([made.code, made.values.length], [0, 2], made.stdout);
     renameSync(join(here.home, composed), join(here.home, composed.normalize("NFD")));
-    const { code, values } = await runJson(["verify", ".", "--offline"], here);
+    const { code, values } = await runJson(["verify", ".", "--offline", "--data", notary.data], here);
     assert.deepEqual([code, values.map(({ verdict }) => verdict)], [0, ["verified", "verified"]]);
   });
 

@@ -7,6 +7,7 @@
 import { AttestryError, type CustodyAct, type CustodyEvent, checkCustodyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { checkHoldOrder, disposalApprovalOf, filedIdsOf } from "@attestry/core/internal/orders";
+import { secondsPerDay } from "@attestry/core/internal/units";
 import { createKeyedLock } from "@attestry/core/lock";
 import { confirmClockHint } from "@attestry/notary/internal/log";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
@@ -195,7 +196,7 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
 }
 
 /** For how long a repeated request for an export gets no event of its own. */
-export const repeatedRequestSeconds = 86_400;
+export const repeatedRequestSeconds = secondsPerDay;
 
 type CustodyActions = Pick<
   Vault,

@@ -12,6 +12,7 @@ import { createRehasher } from "../renew/rehash.ts";
 import { askNotaries } from "../verify/ask-notaries.ts";
 import { addContentReports, withAnswersOfContents } from "../verify/container-reports.ts";
 import { findTrackSource } from "../verify/find-track-source.ts";
+import { isPackaged } from "../verify/is-packaged.ts";
 import { buildReport, type FileReport, judgeExhibit, type VerifyContext } from "../verify/judge-exhibit.ts";
 import { addMatchingProofHint } from "../verify/matching-proof.ts";
 import { withRestoreHint } from "../verify/restore-hint.ts";
@@ -75,7 +76,7 @@ async function verifyWithProof(
             ...exhibit,
             content,
             findSource: async () => findTrackSource(path),
-            isInPackage: async () => (await import("../verify/is-packaged.ts")).isPackaged(path, digest, context),
+            isInPackage: () => isPackaged(path, digest, context),
           },
           { ...context, rehash: createRehasher(path, digest) },
         ),
