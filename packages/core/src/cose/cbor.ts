@@ -57,7 +57,7 @@ export function decodeCbor(bytes: Uint8Array, options: DecodeOptions = {}): Cbor
   return value;
 }
 
-/** IEEE 754 binary16, which older browsers and Node 22 cannot read. */
+/** IEEE 754 binary16, which the oldest supported browsers cannot read. */
 function decodeHalfFloat(bits: number): number {
   const sign = bits >> 15 ? -1 : 1;
   const exponent = (bits >> 10) & 31;

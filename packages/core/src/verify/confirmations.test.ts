@@ -151,7 +151,7 @@ test("a name in runBy that matches no signer is listed as such", async () => {
 
 test("a ledger that is deleted from the file's list no longer counts", async () => {
   const { ledgers, ...file } = JSON.parse(await draftText({ ledgers: [validators(0, 1, 2, 3)] }, {}, log));
-  assert.deepEqual(ledgers, [chain], "verifiers up to 0.3.0 must not see validators, which may change");
+  assert.deepEqual(ledgers, [chain], "the entry has no validators, which may change");
   assert.deepEqual(outcomeOf(await judge(anchor, parseTrustFile(JSON.stringify(file)))), ["verified", "unknown"]);
 });
 

@@ -23,7 +23,7 @@ const refusalMessages = {
   copy_changed: "This file was changed after it was stamped. Ask for the PDF as the agency handed it out.",
   copy_foreign: "This agency's recording desk did not stamp this file, so it proves no number here.",
   copy_undated:
-    "This file does not prove its time of recording. It is a certified or void copy, or was stamped before version 0.5.0.",
+    "This file does not prove its time of recording. It is a certified or void copy, or its statement has no such time.",
 } as const;
 
 function refuse(fault: keyof typeof refusalMessages): never {

@@ -164,14 +164,3 @@ test("a rule file decides what is shown, and what it does not list is hidden", a
   for (const wrong of [["everything"], ["step emigrate"], ["record", "application"]])
     await assert.rejects(create("planes", { public: wrong }), { code: "MALFORMED_RULES" }, wrong.join());
 });
-
-test("logged land rules omit `visibility` if it is the default, since earlier verifiers refuse it", async (t) => {
-  const { admin } = countyAt(await startTestServer(t));
-  const logged = async (): Promise<boolean> => "visibility" in JSON.parse((await admin.rules("land")).text);
-  assert.equal(await logged(), false);
-  const file = JSON.parse(shippedRules.get("land") ?? "");
-  await admin.proposeRules("land", JSON.stringify({ ...file, days: 21 }));
-  assert.deepEqual([await logged(), JSON.parse((await admin.rules("land")).text).days], [false, 21]);
-  await admin.proposeRules("land", JSON.stringify({ ...file, visibility: { public: ["all but values"] } }));
-  assert.equal(await logged(), true);
-});

@@ -20,7 +20,7 @@ function blockOf(header: Uint8Array): object {
   return { ...Object.fromEntries(fields), hash: keccak256(header) };
 }
 
-test("on a Clique chain a record's proof keeps its later headers apart, since verifiers up to 0.3.0 would refuse them", async (t) => {
+test("on a Clique chain a record's proof keeps its later headers apart", async (t) => {
   const version = { origin: "land/4711", size: 1, rootHash: new Uint8Array(32).fill(1) };
   const anchor = withCliqueBlocks(await testLedger().anchor(version), [0, 1, 0].map(validatorKey));
   const { chainId, contract, header, laterHeaders = [], accountProof, storageProof } = anchor;

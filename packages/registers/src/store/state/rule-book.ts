@@ -16,7 +16,6 @@ import {
   rulesFor,
   shippedRules,
 } from "@attestry/core/register";
-import { omitDefaultMembers } from "./default-members.ts";
 import type { RuleFiles } from "./rule-files.ts";
 import { loadTemplatesWithFormerNames } from "./templates.ts";
 
@@ -125,7 +124,7 @@ export async function loadRuleBook(
       throw new AttestryError("NOT_FOUND", `There is no register "${register}". ${hint}`);
     }
     const appointedText = appoint(
-      omitDefaultMembers(text),
+      text,
       { keeper: [notaryParty] },
       passkeyOrigin,
       ledgers.get(register),
@@ -200,7 +199,7 @@ export async function loadRuleBook(
       const isNew = historyOf(register).length === 0 && !offeredTemplates.has(register);
       const version = isNew ? 1 : current(register).rules.version + 1;
       return newVersion(
-        isNew ? text : omitDefaultMembers(text, current(register).text),
+        text,
         version,
         { keeper: [notaryParty] },
         isNew ? passkeyOrigin : passkeyOriginOf(current(register).rules),

@@ -4,8 +4,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { checkProfile, parseProfile, renameRules, withProofsOnly } from "@attestry/core/internal/register";
 import { checkContinuity, parseRules } from "@attestry/core/register";
+import { omitDefaultMembers } from "../../../test-kit/default-members.ts";
 import { readReleasedTemplate } from "../../../test-kit/released-template.ts";
-import { omitDefaultMembers } from "./default-members.ts";
 import { loadTemplateHistories } from "./released-templates.ts";
 import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
 
@@ -21,7 +21,8 @@ const ledger = { chainId: 1, contract: `0x${"1".repeat(40)}` };
 for (const { shipped, releasedRules, releasedProfiles, changes } of loadTemplateHistories())
   test(`${shipped.name}: each released rule file becomes today's, under any name and on a ledger`, () => {
     const today = parseRules(shipped.rules);
-    assert.equal(originOf(omitDefaultMembers(shipped.rules))?.pendingRules, undefined);
+    for (const text of [shipped.rules, omitDefaultMembers(shipped.rules)])
+      assert.equal(originOf(text)?.pendingRules, undefined);
     if (originOf(releasedRules[0]?.text ?? "")?.pendingRules)
       assert.ok(changes.length > 0, "changes.json says what is new");
     for (const { version, text: released } of releasedRules) {
