@@ -28,7 +28,7 @@ export function configure(command: Command): void {
 }
 
 async function listAnchors({ output }: CommandContext, options: Options): Promise<ExitCode> {
-  const notary = createNotaryClient({ url: serverUrl(options.server) });
+  const notary = createNotaryClient({ url: serverUrl(options.server), checkVersion: true });
   const anchorList = await notary.anchors(parseWholeNumber(options.limit, "--limit", 1, 500));
   output.printJson({ anchors: anchorList });
   for (const anchor of anchorList) output.line(sanitize(describeAnchor(anchor)));

@@ -44,6 +44,14 @@ test("a device whose server has moved keeps the URL that it used last", async (t
   assert.deepEqual(listRecipients(), [own]);
 });
 
+test("a device that has only verified at a second server keeps recording for its first", async (t) => {
+  const { data, meet, listRecipients } = await createDevice(t);
+  await meet(own);
+  await meet(other);
+  writeFileSync(join(data, "recorder.json"), JSON.stringify({ server: own, issuer: "van-1" }));
+  assert.deepEqual(listRecipients(), [own]);
+});
+
 test("a device that has met two servers gives its token to neither, and says what to do", async (t) => {
   const { data, meet, listRecipients } = await createDevice(t);
   await meet(own);

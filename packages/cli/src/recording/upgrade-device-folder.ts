@@ -26,7 +26,8 @@ export function upgradeDeviceFolder(data: string): void {
 
 /**
  * The enrollment pinned the server's log. So if all pins came from one URL, the device has met only that server. The
- * server may have moved since, and then its last URL has received the token already.
+ * server may have moved since, and then its last URL has received the token already. With pins from several URLs, the
+ * first one counts only if the device has also recorded for it last.
  */
 function findOwnServer(data: string): string | undefined {
   const sources = new Set(
@@ -36,6 +37,9 @@ function findOwnServer(data: string): string | undefined {
   );
   const [source] = sources;
   const prefix = notarySource("");
-  if (sources.size !== 1 || !source?.startsWith(prefix)) return undefined;
-  return readLastServer(data) ?? source.slice(prefix.length);
+  if (!source?.startsWith(prefix)) return undefined;
+
+  const [firstUrl, lastUrl] = [source.slice(prefix.length), readLastServer(data)];
+  if (sources.size === 1) return lastUrl ?? firstUrl;
+  return lastUrl === firstUrl ? lastUrl : undefined;
 }

@@ -30,7 +30,7 @@ export async function makeCredential(
 ): Promise<ExitCode> {
   const { before, holderKey, disclose, out } = options;
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
-  const client = createRegisterDataClient({ url: serverUrl(options.server), ...tokenOptions });
+  const client = createRegisterDataClient({ url: serverUrl(options.server), checkVersion: true, ...tokenOptions });
   const key = holderKey === undefined ? undefined : encodeBase64Url(encodeCoseKey(readPublicKey(holderKey)));
   const log = await reachPinnedLog(options);
   const { credential, proof } = await client.credential(register, number, { before, holderKey: key });

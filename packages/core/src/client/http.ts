@@ -77,17 +77,19 @@ interface StartedResponse {
 /** Returns a response with a success status and an unread body. */
 type StartRequest = (request: HttpRequest, signal: AbortSignal) => Promise<StartedResponse>;
 
+/** The servers that have passed the check. A program may make a new client for each of thousands of calls. */
+const checkedUrls = new Set<string>();
+
 function createRequestStarter(options: HttpOptions): StartRequest {
   const startRequest = createUncheckedStarter(options);
   if (!options.checkVersion) return startRequest;
 
   const send = createSend({ ...options, checkVersion: false });
-  let isChecked = false;
   return async (request, signal) => {
-    if (!isChecked) {
+    if (!checkedUrls.has(options.url)) {
       const status = tryParseJson(await send({ path: "/v1/status" }), versionSchema);
       if (status !== undefined) checkServerVersion(status, options.url);
-      isChecked = true;
+      checkedUrls.add(options.url);
     }
     return startRequest(request, signal);
   };

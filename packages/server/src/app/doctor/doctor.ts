@@ -138,6 +138,8 @@ async function diagnoseRunningNotary(
       status.message,
       "Renew or replace the TLS certificate at that address (docs/operate/operate.md#renew-the-tls-certificate).",
     );
+  if (isAttestryError(status) && status.code === "UNSUPPORTED_SERVER")
+    return withFailure(status.message, "Upgrade the server (docs/operate/upgrade.md).");
   if (status instanceof Error) return withFailure(status.message);
   if (own !== undefined && own.origin !== status.origin)
     return withFailure(`${url} serves another log: ${status.origin}.`);
