@@ -1,4 +1,5 @@
 import assert from "node:assert/strict";
+import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { endOfDay, formatLocalDay, formatLocalTime, parseLocalTime, startOfDay, zoneNameAt } from "./time-zone.ts";
 
@@ -30,4 +31,12 @@ test("a repeated time is the earlier one, a skipped one moves forward, and other
   assert.equal(parseLocalTime("2026-02-30T10:00", zone), Number.NaN);
   for (const text of ["", "2026-13-01", "2026-02-30", "20260301", "2026-03-01T10:00", "soon"])
     assert.deepEqual([startOfDay(text, zone), endOfDay(text, zone)], [Number.NaN, Number.NaN]);
+});
+
+test("a machine with an empty TZ counts as being in UTC", () => {
+  const module = JSON.stringify(new URL("time-zone.ts", import.meta.url));
+  const script = `const { formatLocalTime, startOfDay } = await import(${module});
+    console.log(formatLocalTime(startOfDay("2026-12-28")));`;
+  const output = execFileSync(process.execPath, ["--input-type=module", "--eval", script], { env: { TZ: "" } });
+  assert.equal(String(output), "2026-12-28T00:00:00\n");
 });

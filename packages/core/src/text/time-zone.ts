@@ -68,13 +68,19 @@ function parseClockTime(text: string): Temporal.PlainDateTime | undefined {
   }
 }
 
-function toZonedTime(seconds: number, zone = Temporal.Now.timeZoneId()): Temporal.ZonedDateTime {
+/** With an empty or unknown `TZ`, the clock runs in UTC, and the zone has a name that `Temporal` itself refuses. */
+function machineZone(): string {
+  const zone = Temporal.Now.timeZoneId();
+  return zone === "Etc/Unknown" ? "UTC" : zone;
+}
+
+function toZonedTime(seconds: number, zone = machineZone()): Temporal.ZonedDateTime {
   return Temporal.Instant.fromEpochMilliseconds(Math.floor(seconds) * 1000).toZonedDateTimeISO(zone);
 }
 
 function toSeconds(
   time: Temporal.PlainDate | Temporal.PlainDateTime | undefined,
-  zone = Temporal.Now.timeZoneId(),
+  zone = machineZone(),
 ): number {
   return time === undefined ? Number.NaN : time.toZonedDateTime(zone).epochMilliseconds / 1000;
 }
