@@ -5,7 +5,15 @@
 import { ambiguousArchiveError, containerRefusalError } from "./container-refusal.ts";
 import { checkSupported, headersAgree, parseCheckedName } from "./parse-zip.ts";
 import { checkDistinctNames, isFolderPath } from "./zip-names.ts";
-import { type CentralHeader, locateDirectory, numberAt, parseDirectory, parseLocalHeader } from "./zip-records.ts";
+import {
+  type CentralHeader,
+  findSignature,
+  locateDirectory,
+  numberAt,
+  parseDirectory,
+  parseLocalHeader,
+  signatures,
+} from "./zip-records.ts";
 
 /** Returns fewer bytes only at the archive's end. */
 export type ReadAt = (offset: number, length: number) => Uint8Array;
@@ -47,6 +55,15 @@ export function readZipIndex(readAt: ReadAt, size: number, limits: ZipLimits): Z
   });
   checkDistinctNames(members.map(({ name }) => name));
   return members.flatMap(({ name: { path }, header, end }) => (isFolderPath(path) ? [] : { path, header, end }));
+}
+
+/** Web exports add a line end to an archive, and some transfers pad it with zeros. Its last end record shows where it ends. */
+export function lengthWithoutPadding(zip: Uint8Array): number {
+  const tailStart = Math.max(0, zip.length - maxEndBytes);
+  const tail = zip.subarray(tailStart);
+  const endRecord = [...findSignature(tail, signatures.end)].findLast((offset) => offset + 22 <= tail.length);
+  if (endRecord === undefined) return zip.length;
+  return Math.min(zip.length, tailStart + endRecord + 22 + numberAt(tail, endRecord + 20, 2));
 }
 
 /** The offset of a file's packed data. @throws USAGE_FILE if its own header contradicts the directory */

@@ -2,7 +2,13 @@
 
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import { crc32 } from "@attestry/core/internal/crc32";
-import { locateZipData, type ReadAt, readZipIndex, type ZipIndexEntry } from "@attestry/core/internal/zip-index";
+import {
+  lengthWithoutPadding,
+  locateZipData,
+  type ReadAt,
+  readZipIndex,
+  type ZipIndexEntry,
+} from "@attestry/core/internal/zip-index";
 import { inflateSync } from "fflate";
 import { badFileError } from "../../words/reason.ts";
 import { damagedFileError } from "./file-kind.ts";
@@ -22,7 +28,7 @@ export interface ZipArchive {
 /** @throws USAGE_FILE */
 export function openZipArchive(bytes: Uint8Array): ZipArchive {
   const readAt: ReadAt = (offset, length) => bytes.subarray(offset, offset + length);
-  const entries = withImportErrors(() => readZipIndex(readAt, bytes.length, indexLimits));
+  const entries = withImportErrors(() => readZipIndex(readAt, lengthWithoutPadding(bytes), indexLimits));
   return {
     fileNames: entries.map(({ path }) => path).filter((path) => !/(^|\/)(__MACOSX\/|\._)/.test(path)),
     unpack(names) {
