@@ -112,3 +112,14 @@ test("idle connections are closed, broken ones are not reused, and closing waits
   assert.equal(other.count.open, 0);
   await pool.close();
 });
+
+test("a pool that is closing tells a waiting caller and a later one so, at once", async () => {
+  const { pool } = counted();
+  const lent = await Promise.all(Array.from({ length: 3 }, () => pool.acquire()));
+  const waiting = assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STOPPING" });
+  const closing = pool.close();
+  await assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STOPPING" });
+  await waiting;
+  for (const connection of lent) pool.release(connection, true);
+  await closing;
+});

@@ -27,6 +27,7 @@ export interface ConnectionPoolOptions {
 }
 
 export function createConnectionPool(options: ConnectionPoolOptions): ConnectionPool {
+  let isClosed = false;
   const discarded = new WeakSet<SqlServerConnection>();
   const pool = new Pool<SqlServerConnection>({
     create: () => options.connect(),
@@ -44,11 +45,14 @@ export function createConnectionPool(options: ConnectionPoolOptions): Connection
 
   return {
     async acquire() {
+      if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
+
       // The pool's own limit must outlast a failover, which is too long to keep a whole queue waiting.
       const isQueued = pool.numUsed() + pool.numPendingAcquires() >= options.maxConnections;
       const request = pool.acquire();
       using _timer = isQueued ? setTimeout(() => request.reject(createBusyError()), options.queueTimeoutMs) : undefined;
       return await request.promise.catch((error: unknown) => {
+        if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING", undefined, { cause: error });
         throw error instanceof TimeoutError ? createBusyError() : error;
       });
     },
@@ -59,6 +63,9 @@ export function createConnectionPool(options: ConnectionPoolOptions): Connection
       }
       pool.release(connection);
     },
-    close: async () => void (await pool.destroy()),
+    async close() {
+      isClosed = true;
+      await pool.destroy();
+    },
   };
 }
