@@ -1672,14 +1672,6 @@ def judge(name: str, content: bytes, proof: bytes | None, trust: Trust, now: int
     return beside or Report([NO_PROOF])
 
 
-def look_inside(report: Report, name: str, content: bytes, trust: Trust, now: int) -> None:
-    """An archive with a proof of its own keeps its verdict, but a document inside it may have ended."""
-    try:
-        report.attachments = list(judge_archive(name, content, trust, now).documents.values())
-    except CannotTell as error:
-        report.checks.append(Check("attachments", UNKNOWN, f"this program does not look into {error}"))
-
-
 def cannot_tell(what: object) -> Report:
     return Report([Check("coverage", "incomplete", f"this program does not cover {what}")], cannot_tell=str(what))
 
@@ -2110,8 +2102,9 @@ def main(arguments: list[str]) -> int:
             report = judge_export(Path(options.file), trust, options.now)
         else:
             report = judge(options.file, content, proof, trust, options.now)
-            if proof is not None and options.file.lower().endswith(CONTAINERS):
-                look_inside(report, options.file, content, trust, options.now)
+            if proof is not None and report.verdict == "verified" and options.file.lower().endswith(CONTAINERS):
+                # An archive with a proof of its own keeps its verdict, but a document inside it may have ended.
+                report.attachments = list(judge_archive(options.file, content, trust, options.now).documents.values())
         for each in [report, *report.documents.values()]:
             each.standing = standing_of(each, trust, options.now)
     except OSError as error:

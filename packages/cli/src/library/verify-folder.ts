@@ -21,7 +21,13 @@ export async function verifyFolder(folder: string, options: VerifyFolderOptions)
     throw folderError("is not a folder. For a file, call verifyFile.");
   const { proofs, exclude } = options;
   const context = { ...toVerifyContext(options), cache: createVerifyCache() };
-  const manifests = createManifestTracker({ paths: [folder], exclude, requiresManifest: true, context });
+  const manifests = createManifestTracker({
+    paths: [folder],
+    exclude,
+    proofsFolder: proofs,
+    requiresManifest: true,
+    context,
+  });
   const problems: AttestryError[] = [];
   const events = { onProblem: (_path: string, error: AttestryError) => void problems.push(error), onSkipped() {} };
   const documents: FileInFolder[] = [];

@@ -10,6 +10,7 @@ import {
   readdirSync,
   readFileSync,
   rmSync,
+  symlinkSync,
   writeFileSync,
 } from "node:fs";
 import { dirname, join, relative } from "node:path";
@@ -153,6 +154,26 @@ test("a manifest is compared with its folder if it is one of the named files, or
   rmSync(at("fraud/attestry-manifest.txt"));
   mkdirSync(at("fraud/attestry-manifest.txt"));
   assert.deepEqual(await faults("fraud/photos"), [1, "fraud/photos/attestry-manifest.txt not_found"]);
+});
+
+test("a named file beside a manifest is checked, and a subfolder is compared whatever is left of it", async () => {
+  write("theft/1.txt", "theft/photos/2.txt", "other/3.txt", "forged.txt");
+  await attestry("notarize", "theft", "--manifest");
+  await attestry("notarize", "other");
+  const named = ["theft/attestry-manifest.txt", "theft/1.txt"];
+  assert.equal((await faults(...named, "theft/none.txt"))[0], 2);
+  symlinkSync(at("forged.txt"), at("theft/link.txt"));
+  assert.equal((await faults(...named, "theft/link.txt"))[0], 1);
+
+  cpSync(at("other"), at("theft/unlisted"), { recursive: true });
+  assert.deepEqual(await faults("theft/unlisted"), [0], "the manifest above says nothing about this folder");
+  rmSync(at("theft/photos"), { recursive: true });
+  cpSync(at("other"), at("theft/photos"), { recursive: true });
+  assert.deepEqual(await faults("theft/photos"), [1, `${at("theft/attestry-manifest.txt")} altered`]);
+
+  write("apart/photos/4.txt");
+  await attestry("notarize", "apart", "--manifest", "--out", "kept-apart");
+  assert.deepEqual(await faultsWith(["--offline"], "apart/photos", "--proof", "kept-apart/photos"), [0]);
 });
 
 test("an archived folder stays genuine when its list is replaced, and a sealed PDF needs no list", async () => {

@@ -57,7 +57,12 @@ export async function importTable(
   const { tables, explicitMapping, sourceFileHash } = await readInputFiles(path, options);
   const { table } = tables;
   const tokenOptions = requiredTokenOptions(options, "a token with the role registrar");
-  const client = createRegisterClient({ url: serverUrl(options.server), checkVersion: true, ...tokenOptions, timeout: 120_000 });
+  const client = createRegisterClient({
+    url: serverUrl(options.server),
+    checkVersion: true,
+    ...tokenOptions,
+    timeout: 120_000,
+  });
   const { hasHolders, expected, fields, standing } = await fetchPlanOptions(client, register);
   const dryRun = options.dryRun === true;
   const { mapping, isProposed } = chooseMapping(table, explicitMapping, hasHolders, fields, standing, true);

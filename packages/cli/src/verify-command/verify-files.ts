@@ -82,7 +82,13 @@ function startRun(request: VerifyRequest, output: HeldOutput): Run {
     proofsFolder,
     skippedPaths: [],
     missingFiles: createMissingFileTracker(hasFolder ? proofsFolder : undefined, exclude),
-    manifests: createManifestTracker({ paths, exclude, requiresManifest: options.manifest === true, context }),
+    manifests: createManifestTracker({
+      paths,
+      exclude,
+      proofsFolder,
+      requiresManifest: options.manifest === true,
+      context,
+    }),
     clipReports: createClipReportTracker(paths),
     recordingChains: createRecordingChains(),
   };

@@ -1,6 +1,6 @@
 /** Compares folders with their manifests. The result is part of the verdict on the manifest itself. */
 
-import { existsSync, globSync, statSync } from "node:fs";
+import { existsSync, globSync, lstatSync, statSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { type AttestryError, belowManifest, encodeHex, isManifestPath, manifestName } from "@attestry/core";
 import { judgeFolder } from "@attestry/core/internal/judge";
@@ -12,7 +12,7 @@ import { readManifest } from "../files/read-manifest.ts";
 import { formatNumber } from "../terminal/progress.ts";
 import type { FileReport, VerifyContext } from "./judge-exhibit.ts";
 import { missingManifestReport, removedManifestReason } from "./missing-files.ts";
-import { findOuterManifest, judgeOuterManifest } from "./outer-manifest.ts";
+import { findOuterManifest, findOuterProof, judgeOuterManifest } from "./outer-manifest.ts";
 
 export interface ManifestTracker {
   /** Records a file that was found on the disk, with its hash if it could be read. */
@@ -32,6 +32,8 @@ export interface ManifestTrackerOptions {
   /** The files and folders that the user named. */
   readonly paths: readonly string[];
   readonly exclude: readonly string[] | undefined;
+  /** Set if the proofs are not beside their files. */
+  readonly proofsFolder: string | undefined;
   readonly requiresManifest: boolean;
   readonly context: VerifyContext;
 }
@@ -46,7 +48,11 @@ export function withListedFolders(paths: readonly string[]): readonly string[] {
   if (manifests.length === 0) return paths;
 
   const comparableManifests = manifests.map(toComparablePath);
-  const others = paths.filter((path) => !isCovered(toComparablePath(path), comparableManifests));
+  // A folder's walk would not notice a named file that is missing, and would skip a symbolic link.
+  const isWalked = (path: string): boolean =>
+    isCovered(toComparablePath(path), comparableManifests) &&
+    lstatSync(path, { throwIfNoEntry: false })?.isSymbolicLink() === false;
+  const others = paths.filter((path) => !isWalked(path));
   return [...new Set([...manifests.map(dirname), ...others])];
 }
 
@@ -57,6 +63,7 @@ function isCovered(path: string, manifestPaths: readonly string[]): boolean {
 export function createManifestTracker({
   paths,
   exclude,
+  proofsFolder,
   requiresManifest,
   context,
 }: ManifestTrackerOptions): ManifestTracker {
@@ -76,12 +83,20 @@ export function createManifestTracker({
     }
   };
   const isUncovered = (name: string): boolean => !isCovered(toComparablePath(name), manifests);
+  const listOuterManifests = (): string[] =>
+    rootManifestPaths.filter(isUncovered).flatMap((path) => findOuterManifest(path) ?? []);
   const isInNamedFolder = ([path]: PresentFile): boolean => isCovered(path, rootManifestPaths);
 
-  /** Reports on a manifest above the named folders, unless it is in force and they have exactly its files. */
-  async function compareWithOuter(path: string): Promise<[string, FileReport | AttestryError][]> {
+  /**
+   * Reports on a manifest above the named folders, unless it is in force and they have exactly its files.
+   * @param isExpected whether a proof says that a manifest lists its file. If not, the manifest may be unrelated.
+   */
+  async function compareWithOuter(path: string, isExpected: boolean): Promise<[string, FileReport | AttestryError][]> {
     try {
-      const { bytes, report, listedFiles } = await judgeOuterManifest(path, context);
+      const proofPath = findOuterProof(path, paths[0] ?? "", proofsFolder);
+      const { bytes, report, listedFiles } = await judgeOuterManifest(path, proofPath, context);
+      if (!isExpected && !listedFiles.some(isInNamedFolder)) return [];
+
       const presentFiles = [...files.filter(isInNamedFolder), ...listedFiles.filter((file) => !isInNamedFolder(file))];
       const compared = compareWithFolder(report, toComparablePath(path), bytes, presentFiles);
       return compared.isReliable ? [] : [[path, compared]];
@@ -98,8 +113,11 @@ export function createManifestTracker({
     if (required !== undefined) return reportMissing(required, `No manifest covers ${required}`);
 
     const byManifest = Map.groupBy(listedDocuments.filter(isUncovered), findOuterManifest);
-    const reports = await Array.fromAsync(byManifest, ([path, [document = ""]]) =>
-      path === undefined ? reportMissing(document, removedManifestReason) : compareWithOuter(path),
+    for (const path of listOuterManifests()) byManifest.getOrInsert(path, []);
+    const reports = await Array.fromAsync(byManifest, ([path, [document]]) =>
+      path === undefined
+        ? reportMissing(document ?? "", removedManifestReason)
+        : compareWithOuter(path, document !== undefined),
     );
     return reports.flat();
   }
@@ -122,7 +140,8 @@ export function createManifestTracker({
       if (isInside && isManifestPath(name)) manifests.push(toComparablePath(name));
     },
     async finish() {
-      const hiddenEntries = deferred.length + listedDocuments.length === 0 ? [] : await listHiddenFiles(paths, exclude);
+      const hasManifest = deferred.length + listedDocuments.length + listOuterManifests().length > 0;
+      const hiddenEntries = hasManifest ? await listHiddenFiles(paths, exclude) : [];
       for (const [path, hash] of new Map(hiddenEntries.map(([path, hash]) => [toComparablePath(path), hash])))
         files.push([path, hash]);
       return [...deferred.map(compare), ...(await reportUncovered())];

@@ -1,7 +1,7 @@
 /** Finds and judges the manifest above a named folder. Whoever names a subfolder asks only about that part of the list. */
 
 import { existsSync, statSync } from "node:fs";
-import { dirname } from "node:path";
+import { dirname, join, relative } from "node:path";
 import { sha256 } from "@attestry/core";
 import { type PresentFile, parseRegisteredManifest } from "@attestry/core/manifest";
 import { toComparablePath } from "../files/bag-paths.ts";
@@ -16,6 +16,12 @@ export function findOuterManifest(file: string): string | undefined {
   return listManifestPathsAbove(file).find((path) => statSync(path, { throwIfNoEntry: false })?.isFile());
 }
 
+/** If the proofs are kept apart, the manifest's proof is as far above theirs as the manifest is above the named folder. */
+export function findOuterProof(manifest: string, folder: string, proofsFolder: string | undefined): string {
+  const path = proofsFolder === undefined ? manifest : join(proofsFolder, relative(folder, manifest));
+  return defaultProofPath({ path });
+}
+
 export interface OuterManifest {
   readonly bytes: Uint8Array;
   readonly report: FileReport;
@@ -23,9 +29,12 @@ export interface OuterManifest {
   readonly listedFiles: readonly PresentFile[];
 }
 
-export async function judgeOuterManifest(path: string, context: VerifyContext): Promise<OuterManifest> {
+export async function judgeOuterManifest(
+  path: string,
+  proofPath: string,
+  context: VerifyContext,
+): Promise<OuterManifest> {
   const bytes = readManifest(path);
-  const proofPath = defaultProofPath({ path });
   const proof = existsSync(proofPath) ? readProofBytes(proofPath) : undefined;
 
   const report = await askNotaries(context, async (fileContext) => {

@@ -78,9 +78,6 @@ function toZonedTime(seconds: number, zone = machineZone()): Temporal.ZonedDateT
   return Temporal.Instant.fromEpochMilliseconds(Math.floor(seconds) * 1000).toZonedDateTimeISO(zone);
 }
 
-function toSeconds(
-  time: Temporal.PlainDate | Temporal.PlainDateTime | undefined,
-  zone = machineZone(),
-): number {
+function toSeconds(time: Temporal.PlainDate | Temporal.PlainDateTime | undefined, zone = machineZone()): number {
   return time === undefined ? Number.NaN : time.toZonedDateTime(zone).epochMilliseconds / 1000;
 }

@@ -3,7 +3,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { sha256, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
-import { type Change, encodePass, passHash, shippedRules } from "@attestry/core/register";
+import { type Change, encodePass, passHash } from "@attestry/core/register";
 import { now, startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
 import { adoption, countyAt, createPeople, opening, populate } from "../../test-kit/county.ts";
 import { answer, clientOf, createPerson, hashOf, passOf, tokenWith } from "../../test-kit/register.ts";

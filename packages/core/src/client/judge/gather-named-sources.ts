@@ -4,6 +4,7 @@
  */
 
 import { equalBytes } from "../../bytes.ts";
+import { latin1TextAt } from "../../document/pdf-search.ts";
 import type { Content } from "../../recording/random-access-content.ts";
 import { type CopySource, certifiedEntryOf, isPackageCertificate, sourcesOf } from "../../statement/capacity.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
@@ -56,10 +57,10 @@ async function listSources(
 
 /** A package's certificate names its entry only in its own link, so that the log does not show what was disclosed. */
 async function readPrintedEntry(content: Content | undefined): Promise<NamedSource> {
-  const { findAddresses } = await import("../../document/pdf/find-addresses.ts");
-  const link =
-    content && (await createReadPdf(content)((pdf) => findAddresses(pdf).find(({ kind }) => kind === "entry")));
-  return link === undefined ? "elsewhere" : Number(link.subject);
+  const link = /\/URI \([^()]*\/entry\/(\d{1,15})\b/;
+  const [, index] =
+    (content && (await createReadPdf(content)((pdf) => link.exec(latin1TextAt(pdf, 0, pdf.length))))) ?? [];
+  return index === undefined ? "elsewhere" : Number(index);
 }
 
 /** Whether the result is that of the source's seal, or of the entry of the whole sealed file that outranked it. */

@@ -123,12 +123,7 @@ export async function loadRuleBook(
         listRegisterNames().length === 0 ? "This agency keeps none." : `There are ${listRegisterNames().join(", ")}.`;
       throw new AttestryError("NOT_FOUND", `There is no register "${register}". ${hint}`);
     }
-    const appointedText = appoint(
-      text,
-      { keeper: [notaryParty] },
-      passkeyOrigin,
-      ledgers.get(register),
-    );
+    const appointedText = appoint(text, { keeper: [notaryParty] }, passkeyOrigin, ledgers.get(register));
     const file = { rules: parseRules(appointedText), text: appointedText, entryIndex: undefined };
     shippedFiles.set(register, file);
     return file;

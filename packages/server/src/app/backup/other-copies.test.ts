@@ -71,7 +71,11 @@ test("a rehearsal's proof is not the office's, until the rehearsal takes over un
   const practice = await handOutPaper(copy);
   assert.equal((await checkPaper(copy, practice)).outcome, "verified");
   assert.equal((await checkPaper(office, practice)).outcome, "untrusted");
-  assert.equal(parseProofFile(practice.proof).receipts[0]?.evidence.verifierKeys, undefined, "so that it cannot vouch for itself");
+  assert.equal(
+    parseProofFile(practice.proof).receipts[0]?.evidence.verifierKeys,
+    undefined,
+    "so that it cannot vouch for itself",
+  );
 
   await copy.client.takeOver();
   assert.equal((await checkPaper(office, await handOutPaper(copy))).outcome, "verified");
