@@ -1,4 +1,5 @@
 /** The connection pool of one process and one database. */
+import { addAbortListener, setMaxListeners } from "node:events";
 import { AttestryError } from "@attestry/core";
 import { Pool, TimeoutError } from "tarn";
 import type { SqlServerConnection } from "./sqlserver-driver.ts";
@@ -27,7 +28,8 @@ export interface ConnectionPoolOptions {
 }
 
 export function createConnectionPool(options: ConnectionPoolOptions): ConnectionPool {
-  let isClosed = false;
+  const closing = new AbortController();
+  setMaxListeners(0, closing.signal); // each waiting caller listens
   const discarded = new WeakSet<SqlServerConnection>();
   const pool = new Pool<SqlServerConnection>({
     create: () => options.connect(),
@@ -45,14 +47,14 @@ export function createConnectionPool(options: ConnectionPoolOptions): Connection
 
   return {
     async acquire() {
-      if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
+      closing.signal.throwIfAborted();
 
       // The pool's own limit must outlast a failover, which is too long to keep a whole queue waiting.
       const isQueued = pool.numUsed() + pool.numPendingAcquires() >= options.maxConnections;
       const request = pool.acquire();
+      using _listener = addAbortListener(closing.signal, () => request.reject(closing.signal.reason));
       using _timer = isQueued ? setTimeout(() => request.reject(createBusyError()), options.queueTimeoutMs) : undefined;
       return await request.promise.catch((error: unknown) => {
-        if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING", undefined, { cause: error });
         throw error instanceof TimeoutError ? createBusyError() : error;
       });
     },
@@ -64,7 +66,7 @@ export function createConnectionPool(options: ConnectionPoolOptions): Connection
       pool.release(connection);
     },
     async close() {
-      isClosed = true;
+      closing.abort(new AttestryError("UNAVAILABLE_STOPPING"));
       await pool.destroy();
     },
   };
