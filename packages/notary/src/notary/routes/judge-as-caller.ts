@@ -23,16 +23,22 @@ interface Caller {
   readonly viewer?: Record<string, string>;
 }
 
-/** @throws the error of a route that was too busy to answer, or failed */
+/** @throws the error of a route that was too busy to answer, or failed; UNAVAILABLE_LOG while the notary may be behind */
 export async function judgeAsCaller(
   exhibit: Exhibit,
   { app, request, notary, base, viewer = {} }: Caller,
 ): Promise<{ judgment: JudgedContent; connection: ConnectResult }> {
   const { fetch, throwIfFailed } = createSelfFetch(app, request.ip);
-  const connection = withCachedProofs(await reachNotary({ url: base, fetch, viewer: async () => viewer }));
+  let behindReason: string | undefined;
+  const onBehind = (reason: string): void => {
+    behindReason = reason;
+  };
+  const connection = withCachedProofs(await reachNotary({ url: base, fetch, onBehind, viewer: async () => viewer }));
   const context = { trust: await notary.ownTrust(), pins: { list: () => [], add() {} }, reach: async () => connection };
   const judgment = await judgeContent(exhibit, { ...context, cache: createVerifyCache() });
   throwIfFailed();
+  if (behindReason !== undefined)
+    throw new AttestryError("UNAVAILABLE_LOG", `${behindReason} It cannot tell what is current.`);
   return { judgment, connection };
 }
 
