@@ -19,8 +19,8 @@ export const commonOptions: Readonly<Record<string, string>> = {
   "register identify": "--server --token-file --key --to --instrument --dry-run --expect --json",
   "register rules": "--server --key --out --propose --update --approve --dry-run --json",
   "register order": "--server --key --freeze --release --of --end --until --instrument --dry-run --expect --json",
-  "guard add": "--source --all --table --rule --allow --password-file --token-file --key --server --json",
-  "guard run": "--every --host --port --token-file --key --server --json",
+  "guard add": "--source --all --table --rule --allow --password-file --key --server --json",
+  "guard run": "--every --host --port --key --server --json",
   restore: "--from --data --passphrase-file --database --list --snapshot --rehearsal --json",
   monitor: "--server --state --trust --issuer --notify --every --reports --json",
 };

@@ -36,9 +36,7 @@ export { type RunningWitness, startWitness, type WitnessServerOptions } from "@a
 export { readVerifierKeys } from "@attestry/notary/internal/witness";
 export { createDataFolder, type DataFolder, dataFolder } from "@attestry/platform/internal/data-folder";
 export type { RateLimit } from "@attestry/platform/internal/http";
-export {
-  passphraseRequiredError,
-} from "@attestry/platform/internal/http-server";
+export { passphraseRequiredError } from "@attestry/platform/internal/http-server";
 export {
   createFileSigner,
   createKeyFile,

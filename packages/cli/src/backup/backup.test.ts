@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { leafHash, sha256 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
-import { openNotary, localLedger, startWitness } from "@attestry/server";
+import { localLedger, openNotary, startWitness } from "@attestry/server";
 import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import { startCopy } from "../../../server/test-kit/backup.ts";
 import { createIssuer, postJson } from "../../../server/test-kit/notary.ts";

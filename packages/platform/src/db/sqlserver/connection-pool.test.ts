@@ -116,9 +116,9 @@ test("idle connections are closed, broken ones are not reused, and closing waits
 test("a pool that is closing tells a waiting caller and a later one so, at once", async () => {
   const { pool } = counted();
   const lent = await Promise.all(Array.from({ length: 3 }, () => pool.acquire()));
-  const waiting = assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STOPPING" });
+  const waiting = assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STORAGE" });
   const closing = pool.close();
-  await assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STOPPING" });
+  await assert.rejects(pool.acquire(), { code: "UNAVAILABLE_STORAGE" });
   await waiting;
   for (const connection of lent) pool.release(connection, true);
   await closing;

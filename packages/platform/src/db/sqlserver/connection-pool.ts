@@ -66,7 +66,7 @@ export function createConnectionPool(options: ConnectionPoolOptions): Connection
       pool.release(connection);
     },
     async close() {
-      closing.abort(new AttestryError("UNAVAILABLE_STOPPING"));
+      closing.abort(new AttestryError("UNAVAILABLE_STORAGE", "The database was closed."));
       await pool.destroy();
     },
   };
