@@ -222,10 +222,14 @@ test("a message is acknowledged once it is written, and is neither lost nor repe
   await until(() => world.refusals > 0);
   assert.deepEqual(acknowledged, [1, 2]);
   client.emit("close");
-  Object.assign(world, { elapsedMs: 2000, isFull: false });
+  world.isFull = false;
   send(2, "same", true);
   send(3, "same", true);
-  await until(() => acknowledged.length === 4);
+  // The clock keeps running, since the recorder counts its pause from the moment at which it learns of the refusal.
+  await until(() => {
+    world.elapsedMs += 100;
+    return acknowledged.length === 4;
+  });
   stop.abort();
   await recording;
   const lines = (await finish()).flatMap(({ content }) => String(content).trim().split("\n"));

@@ -105,7 +105,7 @@ export const words: typeof en = {
     "append-only": "Se cambió o se eliminó una fila, pero esta tabla solo puede crecer.",
     "no-delete": "Se eliminó una fila, pero las filas de esta tabla no deben eliminarse.",
     "no-delete-keyless":
-      "Se eliminó o se cambió una fila. La tabla no tiene clave, así que no se pueden distinguir los dos casos. Si sus filas se actualizan, pida al personal de informática que añada --row-key TABLE:COLUMN o --allow TABLE:delete.",
+      "Se eliminó o se cambió una fila. La tabla no tiene clave, así que no se pueden distinguir los dos casos. Si sus filas se actualizan, pida al personal de informática que agregue --row-key TABLE:COLUMN o --allow TABLE:delete.",
     fixed: "Cambió una columna que nunca debe cambiar.",
     closed: "Se cambió o se eliminó una fila cerrada.",
     unvouched: "La aplicación no avaló este cambio.",
