@@ -57,8 +57,10 @@ function findMachinery({ text }: Stop): string[] {
 function findNamesakes(stop: Stop, earlierStops: readonly Stop[]): string[] {
   // `/registers/land` is short for `/registers?in=land`.
   const pathOf = ({ pathname }: URL): string => pathname.replace(/^\/registers\/land$/, "/registers");
+  // The time at which a page has asked differs from one visit to the next.
+  const contentOf = ({ mainText }: Stop): string => mainText.replace(/^Checked on .*$/m, "");
   const others = earlierStops.filter(
-    ({ url, mainText }) => pathOf(url) !== pathOf(stop.url) && mainText !== stop.mainText,
+    (other) => pathOf(other.url) !== pathOf(stop.url) && contentOf(other) !== contentOf(stop),
   );
   const sameTab = others.find(({ tab }) => tab === stop.tab);
   return [

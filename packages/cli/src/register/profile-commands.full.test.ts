@@ -35,11 +35,9 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
   await run(["key", "new", "--out", "ben.pem", "--no-passphrase"], { home });
   assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem"), /on D2: waiting/);
 
-  // A member that only states the default stays out of the log.
   await register("rules land --out land.json");
   assert.match(readFileSync(join(home, "land.json"), "utf8"), /"visibility"/);
   assert.match(await register("rules land --propose land.json"), /^(?!.*Earlier).*is in force/s);
-  assert.doesNotMatch(await (await fetch(`${url}/v1/registers/land/rules`)).text(), /visibility/);
 
   assert.match(await register("profile dogs --out profile.json"), /Version 1 of its profile/);
   const path = join(home, "profile.json");

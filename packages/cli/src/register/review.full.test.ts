@@ -108,7 +108,7 @@ test("a signer reads first, and signs only that", async (t) => {
     );
     await register("order land O2 --release 1 --instrument deed --key judge");
     assert.equal((await registrar.readOrder("land", "O2")).order, undefined);
-    assert.match((await register("order land O2 --end appeal --key officer")).stderr, /holds the position "court"/);
+    assert.match((await register("order land O2 --end appeal --key officer")).stderr, /in the position "court"/);
     assert.match(
       await readAndSign("order land O2 --end appeal --key judge"),
       /would end: order O2.*Order O2 on 1: ended/s,
