@@ -45,7 +45,10 @@ export function createNotErasedError(name: string): AttestryError {
 
 export function createOriginalVersions(bucket: Bucket, maxCachedVersions = 20_000): OriginalVersions {
   // A version stays the oldest until it is deleted, so a cached id is either right or not found.
-  const versionCache = new LRUCache<string, { readonly versionId: string | undefined }>({ max: maxCachedVersions });
+  const versionCache = new LRUCache<string, { readonly versionId: string | undefined }>({
+    maxSize: maxCachedVersions, // with `max`, the cache would reserve its whole memory at once
+    sizeCalculation: () => 1,
+  });
 
   function cacheVersion(name: string, versionId: string | undefined): void {
     versionCache.set(name, { versionId });
