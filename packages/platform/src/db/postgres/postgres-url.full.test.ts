@@ -82,8 +82,8 @@ test("a notary on embedded storage does not load the driver", (t) => {
   const folder = temporaryFolder(t);
   const script = `
     import Module from "node:module";
-    const { createNotary } = await import(${JSON.stringify(join(import.meta.dirname, "../../../../server/src/index.ts"))});
-    const notary = await createNotary({ data: ${JSON.stringify(folder)} });
+    const { openNotary } = await import(${JSON.stringify(join(import.meta.dirname, "../../../../server/src/index.ts"))});
+    const notary = await openNotary({ data: ${JSON.stringify(folder)} });
     await notary.close();
     console.log(JSON.stringify(Object.keys(Module._cache).filter((path) => /node_modules.pg\\W/.test(path))));
     await import("pg");
