@@ -38,6 +38,7 @@ const omittedMembers = {
   "verify-routes.ts": [
     ...below("reply.issuedBy", ["instrument", "namedBy", "origin"]),
     ...below("reply.registeredBy", ["instrument", "namedBy", "origin"]),
+    ...below("reply.standing.changedInstruments", ["entryIndex", "kindLabel"]),
     ...below("reply.standing.laterInstruments", ["day", "isUnderReview", "kind", "kindLabel", "parties", "through"]),
     "reply.standing.order",
   ],
