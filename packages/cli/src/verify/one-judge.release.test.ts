@@ -246,7 +246,7 @@ test("the verdict says in short what it is based on", async (t) => {
   const alone = await run(["verify", "deed.pdf", "--offline"], { home });
   assert.match(
     alone.stdout,
-    /^\? deed\.pdf: verified\. NOBODY.*clock of an unknown notary.*No one vouches for the signer/s,
+    /^\? deed\.pdf: verified, NOT KNOWN TO BE IN FORCE\. NOBODY.*clock of an unknown notary.*No one vouches for the signer/s,
   );
   const asked = await run(["verify", "deed.pdf", "--server", server.url], { home });
   const word =

@@ -133,7 +133,7 @@ test("the page and the command say the same", { skip: noPlaces }, async (t) => {
       {
         en: /copy of a certified document\. This page could not check whether the original was revoked/,
         es: /copia de un documento certificado\. No se pudo preguntar si fue revocado/,
-        command: /copy of a sealed document, and whether that was revoked could not be asked/,
+        command: /copy or certificate of another document, and whether that was revoked could not be asked/,
       },
       reader,
     );
