@@ -101,6 +101,7 @@ export type ErrorCode =
   | "POLICY_RETAINED"
   | "POLICY_ERASED"
   | "POLICY_WITHDRAWN"
+  | "POLICY_NUMBER_TAKEN"
   | "POLICY_QUESTION"
   | "CONFLICT_SIZE"
   | "CONFLICT_LOCKED"
@@ -262,10 +263,8 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     "An official must answer a question about the dates before approving. The error's data has the question.",
   ),
   POLICY_ERASED: usage(410, "The content was erased by a lawful order. Its thumbprint still proves what it was."),
-  POLICY_WITHDRAWN: usage(
-    409,
-    "The issuer revoked or replaced this content. To put it back in force, notarize it with force.",
-  ),
+  POLICY_WITHDRAWN: usage(409, "The issuer revoked or replaced this content. To put it back in force, revive it."),
+  POLICY_NUMBER_TAKEN: usage(409, "The record number has another file. Replace that file, or add this one as a page."),
 
   CONFLICT_SIZE: inconclusive(409, true, "The log has grown since it was read; read its size again."),
   CONFLICT_LOCKED: usage(409, "Another process is using this data folder, or writing this upload."),

@@ -30,15 +30,13 @@ export async function registerFiles(
   statements: readonly Uint8Array[],
   force = false,
 ): Promise<(RegisteredFile | { readonly error: AttestryError })[]> {
-  const checkingNotary = {
-    register: (batch: readonly Uint8Array[]) => notary.register(batch, { checkVersions: true }),
-  };
-  const results = await registerWithRetries(checkingNotary, statements);
+  const revivingNotary = { register: (batch: readonly Uint8Array[]) => notary.register(batch, { revive: true }) };
+  const results = await registerWithRetries(notary, statements);
 
   const isForced = (result: Registration | undefined): boolean =>
     force && result !== undefined && "error" in result && result.error.code === "POLICY_WITHDRAWN";
   const forcedStatements = statements.filter((_, position) => isForced(results[position]));
-  const forcedResults = forcedStatements.length === 0 ? [] : await registerWithRetries(notary, forcedStatements);
+  const forcedResults = forcedStatements.length === 0 ? [] : await registerWithRetries(revivingNotary, forcedStatements);
 
   return results.map((first) => {
     const result = isForced(first)

@@ -52,6 +52,17 @@ export interface EntryQuery {
   readonly cursor?: string;
 }
 
+/** What a request declares about its files. The server refuses such files without the declaration. */
+export interface RegisterOptions {
+  /** Puts content back in force that its issuer has revoked or replaced. Otherwise: POLICY_WITHDRAWN. */
+  readonly revive?: boolean | undefined;
+  /**
+   * Adds a file to a record number under which its issuer has another file in force. Otherwise: POLICY_NUMBER_TAKEN.
+   * The files of one request need no declaration to share a number.
+   */
+  readonly addPage?: boolean | undefined;
+}
+
 export interface NotaryClientOptions extends HttpOptions {
   /**
    * Called with the status that names the log's keys before the client uses them: at first, and again when another key
@@ -92,10 +103,8 @@ export interface NotaryClient {
    * affect the others. Repeating a request is safe: the statements keep their first entries.
    * @throws MALFORMED_*, VERIFY_* when a receipt is not of its statement, or its tree not signed with the notary's keys;
    *   UNAVAILABLE_LOG when the notary has an older copy of the log than `newestCheckpoint` has shown
-   * @param options `checkVersions`: refuse content that its issuer has revoked or replaced (POLICY_WITHDRAWN), and a
-   *   second successor of an entry (CONFLICT_EXISTS).
    */
-  register(statements: readonly Uint8Array[], options?: { readonly checkVersions?: boolean }): Promise<Registration[]>;
+  register(statements: readonly Uint8Array[], options?: RegisterOptions): Promise<Registration[]>;
   /**
    * A page of entries; an empty page is the last. (The server's own pages may be empty before the end; the client skips
    * them.)
@@ -169,7 +178,7 @@ export function createNotaryClient(options: NotaryClientOptions): NotaryClient {
       await keyring.keys(); // fetch the log's keys first: receipts cannot be checked without them
       const quotedCheckpoint = lastCheckpoint;
       const body = encodeCbor([...statements]);
-      const path = options?.checkVersions ? "/v1/entries?checkVersions=true" : "/v1/entries";
+      const path = options ? `/v1/entries?revive=${!!options.revive}&addPage=${!!options.addPage}` : "/v1/entries";
       const response = await send({ path, method: "POST", body, contentType: "application/cbor" });
       const { readRegistrationResponse } = await loadResponseReaders();
       const registrations = await keyring.withKeys((keys) =>

@@ -7,7 +7,13 @@ export { createFeedClient, type FeedClient } from "./feed-client.ts";
 export { createGuardClient, type GuardClient } from "./guard-client.ts";
 export type { HttpOptions } from "./http.ts";
 export type { Standing } from "./judge/standing-types.ts";
-export { createNotaryClient, type EntryQuery, type NotaryClient, type NotaryClientOptions } from "./notary-client.ts";
+export {
+  createNotaryClient,
+  type EntryQuery,
+  type NotaryClient,
+  type NotaryClientOptions,
+  type RegisterOptions,
+} from "./notary-client.ts";
 export type { HistorySpan, NotaryStatus } from "./notary-status.ts";
 export { createPairingClient, type PairingClient } from "./pairing-client.ts";
 export { createRegisterClient, type RegisterClient, type RegisterClientOptions } from "./register-client.ts";

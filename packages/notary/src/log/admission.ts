@@ -15,6 +15,7 @@ import {
   sha256,
   thumbprintUri,
 } from "@attestry/core";
+import type { RegisterOptions } from "@attestry/core/client";
 import { batchCalls } from "@attestry/platform/internal/system";
 import { LRUCache } from "lru-cache";
 import type { CheckEntitled } from "./entitlement.ts";
@@ -39,7 +40,7 @@ export interface AdmissionOptions {
 /** An entry, or the reason for refusing the statement. */
 export type AdmissionResult = AdmittedEntry | { readonly error: unknown };
 
-export interface StatementSource {
+export interface StatementSource extends RegisterOptions {
   /**
    * True if this process signed all the statements and has held them in memory since. Their signatures and their
    * signer's right to sign them are then not checked, so never set it for bytes from a request or a database.
@@ -47,8 +48,6 @@ export interface StatementSource {
   readonly isSignedHere?: boolean;
   /** True for the notary's own events. They do not wait for the issuers to be reloaded. */
   readonly isOwnEvent?: boolean;
-  /** True if the caller wants withdrawn content, and a second successor of an entry, to be refused. */
-  readonly checksVersions?: boolean;
   /** The number of requests that the statements came in. Default 1. */
   readonly requestCount?: number;
 }

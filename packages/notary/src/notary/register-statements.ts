@@ -64,7 +64,7 @@ export function createRegistration(
   return async (statements, source) => {
     const startedAt = performance.now();
     const requestCount = source?.requestCount ?? 1;
-    using versionCheck = source?.checksVersions ? deps.startVersionCheck() : undefined;
+    using versionCheck = source?.isOwnEvent || source?.revive ? undefined : deps.startVersionCheck();
     const signed = admission.admit(statements, source);
     const pendingAdmission = versionCheck === undefined ? signed : signed.then(versionCheck.apply);
     const sequenced = await sequencer.submit(pendingAdmission.then(entriesOf), requestCount);

@@ -18,6 +18,11 @@ import { requestOriginOf } from "./certificate-routes.ts";
 import { notaryLimits } from "./notary-limits.ts";
 import type { NotaryRouteContext } from "./notary-route-context.ts";
 
+const optionsSchema = Type.Object({
+  revive: Type.Optional(Type.Boolean({ description: "Put content back in force that you have revoked or replaced" })),
+  addPage: Type.Optional(Type.Boolean({ description: "Add a file to a record number that has another file of yours" })),
+});
+
 /**
  * `POST /v1/entries`: a CBOR array of signed statements, answered in their order. A refused statement does not affect
  * the others.
@@ -39,21 +44,14 @@ export async function batchRoutes(app: FastifyInstance, context: NotaryRouteCont
       description:
         "Body: CBOR array of byte strings. Response: `{checkpoints: [bstr], entries: [{index, leafHash, receipt, checkpoint, isNew} or {error: {code, detail}}]}` in the order of the statements.",
       consumes: ["application/cbor"],
-      querystring: Type.Object({
-        checkVersions: Type.Optional(
-          Type.Boolean({
-            description: "Refuse content that its issuer has revoked or replaced, and a second successor of an entry",
-          }),
-        ),
-      }),
+      querystring: optionsSchema,
       manual: { limits: [`A batch has at most ${formatCount(context.limits.maxBatchStatements)} statements.`] },
     },
     async handler(request, reply): Promise<Uint8Array> {
       const statements = readBatch(request.body, context.limits.maxBatchStatements);
       context.statementLimiter?.consume(request.ip, statements.length);
-      const registered = await context.notary.register(statements, {
-        checksVersions: request.query.checkVersions === true,
-      });
+      const { revive, addPage } = request.query;
+      const registered = await context.notary.register(statements, { revive, addPage });
       const errors = registered.outcomes.filter((outcome) => "error" in outcome).map(({ error }) => error);
       logRefusals(request, errors);
       reply.type("application/cbor").header("cache-control", "no-store");

@@ -13,6 +13,7 @@ import {
   type StatementClaims,
   signStatement,
 } from "@attestry/core";
+import type { RegisterOptions } from "@attestry/core/client";
 import { reservedSignerOf } from "@attestry/core/internal/owners";
 import { type EndingScope, findExistingEnding, planEnding, recordNumberOf } from "@attestry/core/internal/versions";
 import { createLock } from "@attestry/core/lock";
@@ -25,15 +26,13 @@ export interface ApiClientRequest {
   readonly idempotencyKey: string | undefined;
 }
 
-export interface FileDescription {
+export interface FileDescription extends RegisterOptions {
   readonly digest: Uint8Array;
   /** Default: the hash. */
   readonly subject?: string | undefined;
   readonly contentType?: string | undefined;
   /** As `StatementClaims.original`. */
   readonly original?: Uint8Array | undefined;
-  /** Registers the content even if the program has revoked or replaced it. */
-  readonly force?: boolean | undefined;
 }
 
 export interface NotarizeResult {
@@ -70,8 +69,8 @@ export interface ApiClientSigning {
 type ApiClientClaims = FileDescription & Pick<StatementClaims, "relation"> & { readonly issuedAt?: number };
 
 export function createApiClientSigning(notary: Notary, now: () => number): ApiClientSigning {
-  const registerChecked = createGroupedRegistration(notary, { isSignedHere: true, checksVersions: true });
-  const registerForced = createGroupedRegistration(notary, { isSignedHere: true });
+  const registerChecked = createGroupedRegistration(notary, { isSignedHere: true });
+  const registerForced = createGroupedRegistration(notary, { isSignedHere: true, revive: true });
   const source = createEntrySource(notary);
   const endLock = createLock();
   const readStoredProof = async (index: number): Promise<NotarizeResult> => ({
@@ -93,7 +92,7 @@ export function createApiClientSigning(notary: Notary, now: () => number): ApiCl
     const statementClaims = { issuer: program.name, digest, subject, issuedAt, request: requestTag, ...optionalClaims };
     if (reservedSignerOf(statementClaims) !== undefined) throw new AttestryError("POLICY_AUTHORITY");
     const statement = await signStatement(statementClaims, program.signer);
-    const { index, receipt, isNew } = await (claims.force ? registerForced : registerChecked)(statement);
+    const { index, receipt, isNew } = await (claims.revive ? registerForced : registerChecked)(statement);
     // The stored proof has the entry's own time, and what has happened to it since.
     if (!isNew) return readStoredProof(index);
     const evidence = { coseKey: program.signer.publicKey };

@@ -60,7 +60,7 @@ export async function storeUpload(
     digest,
     subject,
     contentType: mediaTypeOf(file.name),
-    force: true, // storing certifies nothing, and this signer never revokes
+    revive: true, // storing certifies nothing, and this signer never revokes
   });
   return vault.commitUpload(upload.id, { entryIndex: index }, actor);
 }

@@ -36,7 +36,9 @@ const original = Type.Optional({
   description: "For a PDF that got a signature or a printed URL: its SHA-256 before that",
 });
 const flags = {
-  force: Type.Optional(Type.Boolean({ description: "Register the content even if you have revoked or replaced it" })),
+  revive: Type.Optional(Type.Boolean({ description: "Put content back in force that you have revoked or replaced" })),
+  force: Type.Optional(Type.Boolean({ description: "The same as `revive`" })),
+  addPage: Type.Optional(Type.Boolean({ description: "Add a file to a record number that has another file of yours" })),
   all: Type.Optional(Type.Boolean({ description: "Also end this content under your other record numbers" })),
   only: Type.Optional(Type.Boolean({ description: "End only this entry" })),
   hasNoProofInside: Type.Optional(
@@ -47,12 +49,12 @@ const flags = {
     }),
   ),
 };
-const { force, all, only, hasNoProofInside } = flags;
+const { revive, force, addPage, all, only, hasNoProofInside } = flags;
 const proof = base64Schema("The proof file");
 const pdf = base64Schema("The PDF");
 
 export const notarizeBody = Type.Object(
-  { sha256, subject, contentType, original, force },
+  { sha256, subject, contentType, original, revive, force, addPage },
   { title: "NotarizeRequest", ...noExtraProperties },
 );
 export const batchBody = Type.Object(
@@ -62,10 +64,10 @@ export const batchBody = Type.Object(
 
 export const revokeBody = Type.Object({ entry, reason, all, only }, { title: "RevokeRequest", ...noExtraProperties });
 export const supersedeBody = Type.Object(
-  { entry, reason, sha256, contentType, force, all, only },
+  { entry, reason, sha256, contentType, revive, force, all, only },
   { title: "SupersedeRequest", ...noExtraProperties },
 );
-export const sealBody = Type.Object({ pdf, subject }, { title: "SealRequest", ...noExtraProperties });
+export const sealBody = Type.Object({ pdf, subject, revive, addPage }, { title: "SealRequest", ...noExtraProperties });
 
 const entryList = (description: string) => Type.Optional(Type.Array(uintSchema, { description }));
 export const notarizedSchema = Type.Object(

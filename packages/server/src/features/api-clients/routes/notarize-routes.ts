@@ -165,7 +165,8 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       asApiClient(request, async (apiClientRequest) => {
         const pdf = parsePdf(request.body.pdf);
         await checkPdf(pdf);
-        const file = { digest: sha256(pdf), subject: request.body.subject, contentType: "application/pdf" };
+        const { subject, revive, addPage } = request.body;
+        const file = { digest: sha256(pdf), subject, contentType: "application/pdf", revive, addPage };
         const result = await signing.notarize(apiClientRequest, file);
         return { ...toNotarizedJson(result), pdf: toBase64(sealPdf(pdf, result.proof)) };
       }),
@@ -173,9 +174,9 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
 }
 
 function toFileDescription(file: Static<typeof notarizeBody>): FileDescription {
-  const { subject, contentType, force } = file;
+  const { subject, contentType, revive = file.force, addPage } = file;
   const original = file.original === undefined ? undefined : Buffer.from(file.original, "hex");
-  return { digest: Buffer.from(file.sha256, "hex"), subject, contentType, original, force };
+  return { digest: Buffer.from(file.sha256, "hex"), subject, contentType, original, revive, addPage };
 }
 
 const toBase64 = (bytes: Uint8Array): string =>
