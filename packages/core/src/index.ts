@@ -77,6 +77,7 @@ export {
   type CustodyEvent,
   type CustodyFacts,
   checkCustodyText,
+  closedVaultSubject,
   custodyContentType,
   encodeCustodyEvent,
   handOverKind,

@@ -4,7 +4,7 @@
  * all of them if there is no index yet, are decrypted and held in memory until `save` adds them.
  */
 import { randomBytes } from "node:crypto";
-import { custodyContentType, decodeUtf8, encodeUtf8 } from "@attestry/core";
+import { closedVaultSubject, custodyContentType, decodeUtf8, encodeUtf8 } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createLock } from "@attestry/core/lock";
 import { normalizeCaseNumber } from "@attestry/notary/internal/access";
@@ -150,7 +150,7 @@ export function createCaseNumbers({ reader, issuer, labels, logger }: CaseNumber
     for (;;) {
       const nextFacts = await lock.run(draftNextFacts);
       if (nextFacts.length === 0) return;
-      const claims = { contentType: caseEventKind.contentType, subject: "vault:*", facts: nextFacts };
+      const claims = { contentType: caseEventKind.contentType, subject: closedVaultSubject, facts: nextFacts };
       await issuer.register(randomBytes(32), claims);
       await issuer.notaryState.log.refresh();
       if ((await issuer.notaryState.compareFacts(nextFacts)) !== "all") return;

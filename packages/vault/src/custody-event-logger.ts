@@ -23,7 +23,7 @@ import type { CustodyRow, ObjectFacts } from "./catalogue/catalogue.ts";
 import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
 import { createSalt } from "./event-cases.ts";
 import { discardCiphertext, type ObjectStore } from "./objects/object-store.ts";
-import { type CiphertextRef, eventFactsOf, labelFactOf } from "./state/custody-facts.ts";
+import { type CiphertextRef, eventFactsOf, labelFactOf, loggedSubjectOf } from "./state/custody-facts.ts";
 import { maxPendingEvents } from "./state/custody-history.ts";
 import { tryParseEvent } from "./state/derived-state.ts";
 import type { CatalogueWriter, ObjectReader, ProvedObject } from "./state/object-reader.ts";
@@ -157,11 +157,12 @@ export function createCustodyEventLogger({
     ciphertext?: CiphertextRef,
     partFacts: readonly StatedFact[] = [],
   ): Promise<ProvedObject | undefined> {
-    const { objectId, sequence, subject } = event;
+    const { objectId, sequence } = event;
     await checkEventFits(event);
     const bytes = encodeCustodyEvent(event);
     const facts = [...eventFactsOf(objectId, sequence, ciphertext), ...partFacts];
     if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(labelFactOf(objectId));
+    const subject = loggedSubjectOf(event);
     const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
     const row = { objectId, sequence, event: bytes, statement };
     if (await catalogue.addEvent(row).then(() => true, fallbackIf(hasCode("CONFLICT_EXISTS"), false))) {

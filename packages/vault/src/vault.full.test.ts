@@ -126,7 +126,10 @@ test("every action is in the log before it takes effect, and the log reveals nei
   for (const { bytes, event, entryIndex } of records) {
     assert.deepEqual(encodeCustodyEvent(event), bytes);
     const { statement } = await vault.notary.entry(entryIndex);
-    assert.deepEqual([statement.digest, statement.subject], [sha256(bytes), "record 17"]);
+    assert.deepEqual(
+      [statement.digest, statement.subject],
+      [sha256(bytes), event.sequence === 0 ? "record 17" : "vault:*"],
+    );
     assert.equal(statement.issuer, vault.issuer.name);
     for (const word of [access.who, other.who, access.purpose, "case 7", "order 99"]) {
       assert.ok(!Buffer.from(statement.entry).includes(word), `the log tells of ${word}`);

@@ -308,7 +308,8 @@ const ofRecords: Tamperings = {
         return () => db.insertInto("vault_object").values(before).execute();
       },
     ),
-    () => ["event missing record A", "event missing record A", "event missing record A"],
+    // Only the first event names its record. The object's id, which leads to the others, is gone with the rows.
+    () => ["event missing record A", "event missing ?", "event missing ?"],
   ],
   ...Object.fromEntries([
     editedRow("content_hash", "contentHash", Buffer.from(sha256(new Uint8Array())).toString("hex")),

@@ -40,7 +40,7 @@ export interface CustodyFacts {
   readonly sequence: number;
   /** SHA-256 of the content, 32 bytes. */
   readonly contentHash: Uint8Array;
-  /** The record number; the log's statement has it too. */
+  /** The record number. */
   readonly subject: string;
   readonly who: string;
   readonly purpose: string;
@@ -62,6 +62,9 @@ export const handOverKind = { contentType: "application/cose-key", subject: "cus
 
 /** The content type of the log's statements about events. */
 export const custodyContentType = "application/vnd.attestry.custody+cbor";
+
+/** The subject that the vault's entries share when the log must not show which file they are about. */
+export const closedVaultSubject = "vault:*";
 
 const maxTextLength = 512;
 const maxEventLength = 8192;

@@ -1,6 +1,7 @@
 /** Custody events: the table has every event whose hash is in the log, under its object and its place in the order. */
 
 import {
+  closedVaultSubject,
   custodyContentType,
   equalBytes,
   handOverKind,
@@ -13,7 +14,7 @@ import { type Collection, parseOwnStatement, type RowExpectation } from "@attest
 import type { NotaryState } from "@attestry/notary/internal/map";
 import { toBuffer } from "../catalogue/catalogue-rows.ts";
 import { type CustodyTable, catalogueSchema } from "../catalogue/catalogue-schema.ts";
-import { isEventStated } from "../state/custody-facts.ts";
+import { listStatedEvents } from "../state/custody-facts.ts";
 import {
   type DerivedVaultState,
   deriveVaultState,
@@ -59,7 +60,7 @@ export const custodyEventCollection: Collection<CustodyTable, VaultSources> = {
         : expectUnknownRow(storedRow, derivedState, notaryState);
     const event = toBuffer((await derivedState.readEventAt(entry)) as Uint8Array);
     const row = { object_id: objectId, sequence, event, statement: toBuffer(new Uint8Array()), entry_index: entry };
-    const location = { subject: (await notaryState.log.readEntry(entry)).statement.subject, entry };
+    const location = { subject: parseCustodyEvent(event).subject, entry };
     const finding = storedRow === undefined ? undefined : findingForMovedEvent(storedRow);
     const isTolerated = isPending && (await derivedState.mayBePending(pendingEvent));
     return { status: "present", row, at: location, isTolerated, finding };
@@ -77,29 +78,41 @@ async function keyOfEntry(
   return (await findEntryIndex(objectId, sequence)) === index ? { object_id: objectId, sequence } : undefined;
 }
 
-/** A lost event. Its first fact tells which object it was about, if the log or a row still has that object's id. */
+/** The record that the event in that entry is about; undefined if neither the log nor the catalogue can tell. */
+async function findSubjectOfEntry(
+  { readEventAt, findLostEvent }: DerivedVaultState,
+  { index, statement }: { readonly index: number; readonly statement: Statement },
+): Promise<string | undefined> {
+  if (statement.subject !== closedVaultSubject) return statement.subject;
+  const bytes = await readEventAt(index);
+  return (bytes === undefined ? await findLostEvent(index) : tryParseEvent(bytes))?.subject;
+}
+
+/** A lost event. Its first fact tells which object it was about, if a row still has that object's id. */
 async function expectLostEvent(
   entry: number,
   derivedState: DerivedVaultState,
   notaryState: NotaryState,
 ): Promise<RowExpectation<CustodyTable>> {
-  const { subject, facts = [] } = (await notaryState.log.readEntry(entry)).statement;
-  const { objects, lostEvents } = await derivedState.readSubjectHistory(subject);
-  const rowQuery = derivedState.catalogue.tables.db
-    .selectFrom("vault_object")
-    .select("id")
-    .where("subject", "=", subject);
-  const ids = new Set([...objects.keys(), ...(await rowQuery.execute()).map(({ id }) => id)]);
-  const position = ids
-    .values()
-    .flatMap((object) =>
-      lostEvents.map((_, offset) => ({ object, sequence: (objects.get(object)?.facts.events ?? 0) + offset })),
-    )
-    .find(({ object, sequence }) => isEventStated(object, sequence, facts));
+  const subject = await findSubjectOfEntry(derivedState, await notaryState.log.readEntry(entry));
+  const position = await derivedState.findLostEvent(entry);
   const positionText =
     position === undefined ? "" : ` (event ${position.sequence} of the stored record ${position.object})`;
-  const name = `the custody event of ${subject} whose hash is entry ${entry} of the log${positionText}`;
-  return { status: "lost", name, at: { ...position, subject, entry }, missingData: describeLostEvents(subject) };
+  const name = `the custody event of ${subject ?? "a stored file"} whose hash is entry ${entry} of the log${positionText}`;
+  const location = { ...position, ...(subject !== undefined && { subject }), entry };
+  return { status: "lost", name, at: location, missingData: describeLostEvents(subject) };
+}
+
+/** Whether the log has the event, under its record's subject or in its object's chain. */
+async function isEventLogged(notaryState: NotaryState, bytes: Uint8Array): Promise<boolean> {
+  const event = tryParseEvent(bytes);
+  if (event === undefined) return false;
+  const indexes = [
+    ...(await listStatedEvents(notaryState, event.objectId, { firstSequence: event.sequence, limit: 1 })),
+    ...(await notaryState.listEventIndexes(custodyContentType, event.subject)),
+  ];
+  const entries = await Array.fromAsync(indexes, (index) => notaryState.log.readEntry(index));
+  return entries.some(({ statement }) => equalBytes(statement.digest, sha256(bytes)));
 }
 
 /** The finding for a row that has an event which belongs under another key. */
@@ -117,14 +130,7 @@ async function expectUnknownRow(
   notaryState: NotaryState,
 ): Promise<RowExpectation<CustodyTable>> {
   const { entry_index: entry, event } = storedRow;
-  const matchesRow = ({ digest }: Statement): boolean => equalBytes(digest, sha256(event));
-  const claimedSubject = tryParseEvent(event)?.subject;
-  const loggedEvents =
-    claimedSubject === undefined ? [] : await notaryState.listEvents(custodyContentType, claimedSubject);
-  const absentExpectation = {
-    status: "absent",
-    mayBeNeeded: loggedEvents.some(({ statement }) => matchesRow(statement)),
-  } as const;
+  const absentExpectation = { status: "absent", mayBeNeeded: await isEventLogged(notaryState, event) } as const;
   const extraFinding = (description: string) => ({ finding: { problem: "extra", description } }) as const;
   if (entry === null)
     return { ...absentExpectation, ...extraFinding("waits for the log, but the notary did not record it") };
@@ -137,21 +143,21 @@ async function expectUnknownRow(
       at: { entry },
       ...extraFinding(`names entry ${entry} of the log, which is not a custody event`),
     };
-  const location = { subject: statement.subject, entry };
+  const subject = await findSubjectOfEntry(derivedState, { index: entry, statement });
+  const location = { ...(subject !== undefined && { subject }), entry };
   if (!(await notaryState.isValidEvent({ index: entry, statement })))
     return { ...absentExpectation, at: location, ...extraFinding(await describeForeignSigner(notaryState, statement)) };
   if ((await keyOfEntry(derivedState, entry)) !== undefined)
     return { ...absentExpectation, at: location, finding: findingForMovedEvent(storedRow) };
 
-  const lostExpectation = { status: "lost", at: location, missingData: describeLostEvents(statement.subject) } as const;
-  if (!matchesRow(statement))
+  const lostExpectation = { status: "lost", at: location, missingData: describeLostEvents(subject) } as const;
+  if (!equalBytes(statement.digest, sha256(event)))
     return { ...lostExpectation, finding: { problem: "changed", description: "does not have the hash in the log" } };
   const finding = findingForMovedEvent(storedRow);
   if (finding !== undefined) return { ...lostExpectation, finding };
   // After a lost event the later ones cannot be replayed, which is no fault of theirs.
-  const isTolerated = (await derivedState.readSubjectHistory(statement.subject)).lostEvents.some(
-    ({ isMissing }) => isMissing,
-  );
+  const { lostEvents } = await derivedState.readSubjectHistory(subject ?? statement.subject);
+  const isTolerated = lostEvents.some(({ isMissing }) => isMissing);
   return { ...lostExpectation, isTolerated, ...extraFinding("does not follow from the events before it") };
 }
 

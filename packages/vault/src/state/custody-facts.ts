@@ -1,9 +1,9 @@
 /**
- * The facts that custody statements add to the map of current state (docs/format/custody.md). They give an object's
- * subject from its id without trusting a row, and ensure that only one event counts for each sequence number. An event
- * may have no facts.
+ * The facts that custody statements add to the map of current state (docs/format/custody.md). They lead from an
+ * object's id to its events without trusting a row, and ensure that only one event counts for each sequence number. An
+ * event may have no facts.
  */
-import { equalBytes, sha256 } from "@attestry/core";
+import { type CustodyEvent, closedVaultSubject, equalBytes, sha256 } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import { type Fact, type NotaryState, nextFactVersion } from "@attestry/notary/internal/map";
 import type { StoredObject } from "../catalogue/catalogue.ts";
@@ -32,6 +32,14 @@ const includesFact = (facts: readonly StatedFact[], { name, value }: StatedFact)
 export function eventFactsOf(id: string, sequence: number, ciphertext?: CiphertextRef): StatedFact[] {
   if (ciphertext === undefined) return [sequenceFactOf(id, sequence)];
   return [sequenceFactOf(id, sequence, ownerNotedValue), storageFactOf(ciphertext)];
+}
+
+/**
+ * The subject of an event's statement. The first event names the record, so that the map lists every object of a record
+ * number. Each later event names nothing: only the object's id, which is not public, leads to its one-time fact.
+ */
+export function loggedSubjectOf({ sequence, subject }: Pick<CustodyEvent, "sequence" | "subject">): string {
+  return sequence === 0 ? subject : closedVaultSubject;
 }
 
 /** Whether the object was stored without a note of its owner. */
@@ -70,20 +78,26 @@ export function isLabelStated(id: string, statedFacts: readonly StatedFact[] = [
 }
 
 /**
- * The log indexes of two events: the newest of the object with that id, and the first of the object whose ciphertext is
+ * The log indexes of two events: the first of the object with that id, and the first of the object whose ciphertext is
  * stored under that id.
  */
 export async function findStatedIndexes(
   ownState: NotaryState,
   id: string,
 ): Promise<Record<"object" | "storage", Fact["index"]>> {
-  const [object, storage] = await ownState.factStore(noSecret).read([objectFactName(id), storageFactName(id)]);
-  return { object: object?.index, storage: storage?.index };
+  const [object] = await listStatedEvents(ownState, id, { limit: 1 });
+  const [storage] = await ownState.factStore(noSecret).read([storageFactName(id)]);
+  return { object, storage: storage?.index };
 }
 
-/** The entries of an object's events, oldest first. None if its events state no facts. */
-export async function listStatedEvents(ownState: NotaryState, id: string): Promise<number[]> {
-  const versions = await ownState.factStore(noSecret).listVersionsAfter({ name: objectFactName(id), version: 0 });
+/** The entries of an object's events from that sequence on, oldest first. None if that event states no facts. */
+export async function listStatedEvents(
+  ownState: NotaryState,
+  id: string,
+  { firstSequence = 0, limit }: { readonly firstSequence?: number; readonly limit?: number } = {},
+): Promise<number[]> {
+  const knownVersion = { name: objectFactName(id), version: firstSequence };
+  const versions = await ownState.factStore(noSecret).listVersionsAfter(knownVersion, limit);
   return versions.map(({ index }) => index);
 }
 

@@ -1,17 +1,21 @@
 /**
- * Derives the objects of one subject from the log. The map lists all custody statements with that subject. A statement
- * has only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's facts
- * still say which object the event was about. If a statement has no facts, its lost event may
- * have been a hold on any object of that subject.
+ * Derives the objects of one subject from the log. The map lists the custody statements that name the subject, which
+ * include each object's first event. The other events are unlisted, and are found by their facts.
  *
- * All cases share one subject. So a case's events are found by their facts, and no other case is replayed.
+ * A statement has only its event's hash, and the catalogue supplies the event's bytes. If those are lost, the statement's
+ * facts still say which object the event was about. If a statement has no facts, its lost event may have been a hold on
+ * any object of that subject.
+ *
+ * All cases share one subject. So all of a case's events are found by their facts, and no other case is replayed.
  */
 import {
   type CustodyEvent,
+  closedVaultSubject,
   custodyContentType,
   equalBytes,
   isAttestryError,
   parseCustodyEvent,
+  type Statement,
   sha256,
 } from "@attestry/core";
 import { createKeyedLock } from "@attestry/core/lock";
@@ -44,7 +48,7 @@ export interface CustodyHistories {
   /** Reports lost events, but does not refuse. @throws as `LogState.read` */
   readPartial(subject: string): Promise<SubjectHistory>;
   /**
-   * As `readPartial`, but it may leave out the subject's other objects, and their lost events.
+   * As `readPartial`, but the subject's other objects may be missing or outdated, and so may their lost events.
    * @param knownEvent the bytes of an event that may be among the newest, so that it need not be looked up
    */
   readPartialFor(subject: string, id: string, knownEvent?: Uint8Array): Promise<SubjectHistory>;
@@ -72,10 +76,19 @@ interface Scope {
 }
 
 interface CachedHistory {
-  /** How many of the subject's statements have been applied, and the entry of the last one. */
+  /** How many of the subject's listed statements have been applied, and the entry of the last one. */
   appliedCount: number;
   lastIndex: number | undefined;
   readonly objects: Map<string, ObjectHistory & { readonly entryIndexes: number[] }>;
+}
+
+/** One run through the events of a scope. */
+interface Replay {
+  readonly history: CachedHistory;
+  readonly lostEvents: SubjectHistory["lostEvents"][number][];
+  /** For each object, the sequence after its last unlisted event that was applied or found to be lost. */
+  readonly nextSequences: Map<string, number>;
+  readonly knownEvent: Uint8Array | undefined;
 }
 
 /** How many objects are cached in memory, at about 2 kB each. */
@@ -105,53 +118,65 @@ export function createCustodyHistories(
   /** Whether the first event of the cases' subject has facts, as all later ones then have. */
   let areCaseEventsStated: boolean | undefined;
 
-  /** Applies an event. False if it is inconsistent with the earlier events. */
-  function applyEvent(
-    { objects }: CachedHistory,
-    index: number,
-    bytes: Uint8Array,
-    statedFacts: ObjectHistory["statedFacts"],
-  ): boolean {
-    const event = parseCustodyEvent(bytes);
-    const previousHistory = objects.get(event.objectId);
-    try {
-      const facts = factsAfter(previousHistory?.facts, event, index) as Proved<ObjectFacts>;
-      const history = { entryIndexes: [] as number[], statedFacts, ...previousHistory, facts };
-      history.entryIndexes.push(index);
-      objects.set(event.objectId, history);
-      return true;
-    } catch (error) {
-      return ignoreDamage(error) ?? false;
+  async function readEvent({ knownEvent }: Replay, index: number, { digest }: Statement) {
+    const isKnown = knownEvent !== undefined && equalBytes(sha256(knownEvent), digest);
+    const bytes = isKnown ? knownEvent : await findEvent(index, digest);
+    return bytes && parseCustodyEvent(bytes);
+  }
+
+  /** Applies the object's unlisted events that come before that entry. */
+  async function applyUnlisted(replay: Replay, id: string, endIndex = Number.POSITIVE_INFINITY): Promise<void> {
+    const { notaryState } = issuer;
+    const eventCount = replay.history.objects.get(id)?.facts.events;
+    if (eventCount === undefined) return;
+
+    for (let sequence = Math.max(eventCount, replay.nextSequences.get(id) ?? 0); ; sequence++) {
+      const [index] = await listStatedEvents(notaryState, id, { firstSequence: sequence, limit: 1 });
+      if (index === undefined || index >= endIndex) return;
+      const { statement } = await notaryState.log.readEntry(index);
+      if (statement.subject !== closedVaultSubject) return;
+      applyEvent(replay, index, statement, await readEvent(replay, index, statement));
+      replay.nextSequences.set(id, sequence + 1);
     }
   }
 
-  /** Applies all events in the scope. A result with lost events is not cached, since they may be restored. */
-  async function replay(scope: Scope, knownEvent?: Uint8Array): Promise<SubjectHistory> {
-    const { subject, id } = scope;
-    const indexes = await (id === undefined
-      ? issuer.notaryState.listEventIndexes(custodyContentType, subject)
-      : listStatedEvents(issuer.notaryState, id));
-    let cachedHistory = cache.get(keyOf(scope));
-    cache.delete(keyOf(scope));
-    if (cachedHistory === undefined || indexes[cachedHistory.appliedCount - 1] !== cachedHistory.lastIndex)
-      cachedHistory = { appliedCount: 0, lastIndex: undefined, objects: new Map() };
-    const lostEvents: SubjectHistory["lostEvents"][number][] = [];
-    for (const index of indexes.slice(cachedHistory.appliedCount)) {
+  async function applyListed(replay: Replay, subject: string, indexes: readonly number[]): Promise<void> {
+    const { history } = replay;
+    for (const index of indexes.slice(history.appliedCount)) {
       const { statement } = await issuer.notaryState.log.readEntry(index);
-      if (statement.subject !== subject) break; // the object with that id has another subject
-      const { digest, facts: statedFacts } = statement;
-      const bytes =
-        knownEvent !== undefined && equalBytes(sha256(knownEvent), digest)
-          ? knownEvent
-          : await findEvent(index, digest);
-      if (bytes === undefined || !applyEvent(cachedHistory, index, bytes, statedFacts))
-        lostEvents.push({ statedFacts, isMissing: !bytes });
-      cachedHistory.appliedCount += 1;
-      cachedHistory.lastIndex = index;
+      if (statement.subject === subject) {
+        const event = await readEvent(replay, index, statement);
+        if (event !== undefined) await applyUnlisted(replay, event.objectId, index);
+        applyEvent(replay, index, statement, event);
+      }
+      history.appliedCount += 1;
+      history.lastIndex = index;
     }
-    if (lostEvents.length === 0) cache.set(keyOf(scope), cachedHistory);
+  }
+
+  /**
+   * Applies the events in the scope. A result with lost events is not cached, since they may be restored.
+   * @param objectId the only object that must be up to date
+   */
+  async function replayScope(scope: Scope, objectId?: string, knownEvent?: Uint8Array): Promise<SubjectHistory> {
+    const indexes = await (scope.id === undefined
+      ? issuer.notaryState.listEventIndexes(custodyContentType, scope.subject)
+      : listStatedEvents(issuer.notaryState, scope.id));
+    const cached = cache.get(keyOf(scope));
+    cache.delete(keyOf(scope));
+    const isCached = cached !== undefined && indexes[cached.appliedCount - 1] === cached.lastIndex;
+    const history = isCached ? cached : { appliedCount: 0, lastIndex: undefined, objects: new Map() };
+    const replay: Replay = { history, lostEvents: [], nextSequences: new Map(), knownEvent };
+
+    await applyListed(replay, scope.subject, indexes);
+    // A subject with a lost event is never cached, so reading one of its other objects does not clear the mismatch.
+    const ids = isCached && objectId !== undefined ? [objectId] : history.objects.keys();
+    for (const id of ids) await applyUnlisted(replay, id);
+
+    const { lostEvents } = replay;
+    if (lostEvents.length === 0) cache.set(keyOf(scope), history);
     issuer.notaryState.log.mismatches[lostEvents.length === 0 ? "clear" : "report"](mismatchItemOf(scope));
-    return { objects: cachedHistory.objects, lostEvents };
+    return { objects: history.objects, lostEvents };
   }
 
   async function scopeOf(subject: string, id: string): Promise<Scope> {
@@ -164,22 +189,22 @@ export function createCustodyHistories(
     return areCaseEventsStated ? { subject, id } : { subject };
   }
 
-  const readScope = (scope: Scope, knownEvent?: Uint8Array): Promise<SubjectHistory> =>
-    lock.run([keyOf(scope)], () => replay(scope, knownEvent));
+  const readScope = (scope: Scope, objectId?: string, knownEvent?: Uint8Array): Promise<SubjectHistory> =>
+    lock.run([keyOf(scope)], () => replayScope(scope, objectId, knownEvent));
 
-  async function readChecked(scope: Scope, isAffected: (history: SubjectHistory) => boolean) {
-    const history = await readScope(scope);
-    if (history.lostEvents.length > 0 && isAffected(history))
+  /** @param objectId the only object whose lost events matter */
+  async function readChecked(scope: Scope, objectId?: string) {
+    const history = await readScope(scope, objectId);
+    if (history.lostEvents.length > 0 && (objectId === undefined || mayLackEvent(history, objectId)))
       throw issuer.notaryState.log.mismatches.report(mismatchItemOf(scope));
     return history.objects;
   }
 
   return {
     readPartial: (subject) => readScope({ subject }),
-    readPartialFor: async (subject, id, knownEvent) => readScope(await scopeOf(subject, id), knownEvent),
-    readComplete: (subject) => readChecked({ subject }, () => true),
-    readObject: async (subject, id) =>
-      (await readChecked(await scopeOf(subject, id), (history) => mayLackEvent(history, id))).get(id),
+    readPartialFor: async (subject, id, knownEvent) => readScope(await scopeOf(subject, id), id, knownEvent),
+    readComplete: (subject) => readChecked({ subject }),
+    readObject: async (subject, id) => (await readChecked(await scopeOf(subject, id), id)).get(id),
     async readFirstEvent(index) {
       const { digest, facts } = (await issuer.notaryState.log.readEntry(index)).statement;
       if (!isFirstEventStated(facts)) return undefined;
@@ -189,6 +214,26 @@ export function createCustodyHistories(
       return event.action === "stored" ? event : undefined;
     },
   };
+}
+
+/** Applies an event, or notes it as lost if it is missing or inconsistent with the earlier events. */
+function applyEvent(
+  { history: { objects }, lostEvents }: Replay,
+  index: number,
+  { facts: statedFacts }: Statement,
+  event: CustodyEvent | undefined,
+): void {
+  if (event === undefined) return void lostEvents.push({ statedFacts, isMissing: true });
+  const previousHistory = objects.get(event.objectId);
+  try {
+    const facts = factsAfter(previousHistory?.facts, event, index) as Proved<ObjectFacts>;
+    const history = { entryIndexes: [] as number[], statedFacts, ...previousHistory, facts };
+    history.entryIndexes.push(index);
+    objects.set(event.objectId, history);
+  } catch (error) {
+    ignoreDamage(error);
+    lostEvents.push({ statedFacts, isMissing: false });
+  }
 }
 
 /** A subject has no control characters, so no subject is the key of an object. */

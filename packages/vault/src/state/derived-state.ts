@@ -9,7 +9,7 @@ import type { Catalogue, ObjectFacts } from "../catalogue/catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "../catalogue/catalogue-schema.ts";
 import { createSqlCatalogue } from "../catalogue/sql-catalogue.ts";
 import type { KeyWrapper } from "../keys/key-wrapper.ts";
-import { caseEventKind, findStatedIndexes } from "./custody-facts.ts";
+import { caseEventKind, findStatedIndexes, listStatedEvents } from "./custody-facts.ts";
 import {
   type CustodyHistories,
   createCustodyHistories,
@@ -40,6 +40,8 @@ export interface DerivedVaultState {
   readObjectHistory(id: string, claimedSubject?: string): Promise<ObjectHistoryResult>;
   /** The entry of an object's event; undefined if the log has none, or an earlier event is lost. */
   findEntryIndex(id: string, sequence: number): Promise<number | undefined>;
+  /** The place of an event that cannot be replayed; undefined unless its facts fit an id that the catalogue still has. */
+  findLostEvent(index: number): Promise<LostEvent | undefined>;
   /** The object after its first `count` events. */
   readFactsAt(history: ObjectHistory, count: number): Promise<ObjectFacts | undefined>;
   /** Whether the object's newest event is in the log, but has not reached its row yet. */
@@ -59,8 +61,16 @@ interface ObjectHistoryResult {
   readonly incompleteSubject?: string;
 }
 
+interface LostEvent {
+  readonly object: string;
+  readonly sequence: number;
+  readonly subject: string;
+}
+
 /** What a repair needs a backup for when an event of that subject is lost. */
-export const describeLostEvents = (subject: string): string => `the custody events of ${JSON.stringify(subject)}`;
+export function describeLostEvents(subject: string | undefined): string {
+  return `the custody events of ${subject === undefined ? "a stored file that has no rows left" : JSON.stringify(subject)}`;
+}
 
 /** How many objects' entries are cached. */
 const cacheSize = 1000;
@@ -90,8 +100,11 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
       return history;
     }
 
-    const readHistoryFor = (subject: string, id: string): Promise<SubjectHistory> =>
-      subject === caseEventKind.subject ? histories.readPartialFor(subject, id) : readSubjectHistory(subject);
+    async function readHistoryFor(subject: string, id: string): Promise<SubjectHistory> {
+      if (subject === caseEventKind.subject) return histories.readPartialFor(subject, id);
+      const history = damagedHistories.get(subject) ?? (await histories.readPartialFor(subject, id));
+      return history.lostEvents.length === 0 || liveState ? history : readSubjectHistory(subject);
+    }
 
     /** If an object's statements have no facts, only the stored events tell its subject. */
     async function* subjectsOf(id: string, claimedSubject: string | undefined): AsyncGenerator<string> {
@@ -123,6 +136,29 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
       return result;
     }
 
+    async function* listIds(afterId?: string): AsyncGenerator<string> {
+      for (let ids = await catalogue.listIds(afterId, 500); ids.length > 0;) {
+        await sources.notaryState.log.refresh();
+        yield* ids;
+        ids = await catalogue.listIds(ids.at(-1), 500);
+      }
+    }
+
+    /** By their entries. An entry does not say which object it is about, so every object is asked. */
+    async function listLostEvents(): Promise<Map<number, LostEvent>> {
+      const events = new Map<number, LostEvent>();
+      for await (const object of listIds()) {
+        const { history, incompleteSubject: subject } = await readObjectHistory(object);
+        if (subject === undefined) continue;
+        const firstSequence = history?.facts.events ?? 0;
+        const indexes = await listStatedEvents(sources.notaryState, object, { firstSequence });
+        for (const [offset, index] of indexes.entries())
+          events.set(index, { object, sequence: firstSequence + offset, subject });
+      }
+      return events;
+    }
+    let lostEvents: Promise<Map<number, LostEvent>> | undefined;
+
     return {
       catalogue,
       histories,
@@ -152,13 +188,11 @@ export const deriveVaultState: (sources: VaultSources) => Promise<DerivedVaultSt
         const objectQuery = catalogue.tables.db.selectFrom("vault_object").select("events").where("id", "=", objectId);
         return action === "erased" || ((await objectQuery.executeTakeFirst())?.events ?? 0) <= sequence;
       },
-      async *listIds(afterId) {
-        for (let ids = await catalogue.listIds(afterId, 500); ids.length > 0;) {
-          await sources.notaryState.log.refresh();
-          yield* ids;
-          ids = await catalogue.listIds(ids.at(-1), 500);
-        }
+      async findLostEvent(index) {
+        lostEvents ??= listLostEvents();
+        return (await lostEvents).get(index);
       },
+      listIds,
     };
   },
 );

@@ -1,6 +1,6 @@
 /** The facts of the map that say whose a stored file is (docs/format/vault.md, "Owners"). No row can change them. */
 import { randomBytes } from "node:crypto";
-import { AttestryError } from "@attestry/core";
+import { AttestryError, closedVaultSubject } from "@attestry/core";
 import type { StatedFact } from "@attestry/core/map";
 import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import { type NotaryState, nextFactVersion } from "@attestry/notary/internal/map";
@@ -31,7 +31,11 @@ export async function isStated(notaryState: NotaryState, fact: StatedFact): Prom
 
 /** States the facts in an entry of their own. If another notary has stated one of them first, none of them counts. */
 export async function stateFacts(issuer: NotaryIssuer, facts: StatedFact[]): Promise<void> {
-  await issuer.register(randomBytes(32), { contentType: caseEventKind.contentType, subject: "vault:*", facts });
+  await issuer.register(randomBytes(32), {
+    contentType: caseEventKind.contentType,
+    subject: closedVaultSubject,
+    facts,
+  });
   await issuer.notaryState.log.refresh();
   if ((await issuer.notaryState.compareFacts(facts)) === "none") throw new AttestryError("UNAVAILABLE_LOG");
 }

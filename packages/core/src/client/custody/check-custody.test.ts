@@ -88,6 +88,10 @@ test("a genuine event with a new member or action asks for a newer verifier, and
     assert.deepEqual(await checkChain(event), ["holds", "unknown, too new", "holds"]);
 });
 
+test("one chain may have events that name their record in the log, and events that do not", async () => {
+  assert.deepEqual(await checkChain(listed(1), listed(1), { subject: "vault:*" }), ["holds", "holds", "holds"]);
+});
+
 test("an event that only looks too new is broken like any other", async () => {
   const event = withMember(listed(1), "idea", 1);
   assert.deepEqual(await checkChain(listed(1), event), ["holds", "edited", "holds"]);

@@ -8,6 +8,7 @@ import { sha256 } from "../../crypto/index.ts";
 import {
   type CustodyEvent,
   type CustodyPosition,
+  closedVaultSubject,
   custodyContentType,
   parseCustodyEvent,
   parseCustodyPosition,
@@ -23,8 +24,8 @@ import { type CustodyIssuers, isSignedByNotary } from "./notary-key-handover.ts"
  * Why an event is not valid. `malformed`: its bytes cannot be parsed. `another_object`: it is about another object.
  * `gap`: events before it are missing. `order`: it is repeated or out of order. `edited`: its log entry has another
  * hash. `proof`: the entry's proof is not valid. `another_entry`: the proof is of another entry. `another_signer`: the
- * notary's own key did not sign the entry. `another_statement`: the entry is not a custody statement with the event's
- * subject. `open`: nothing is wrong, but the proof is incomplete, or the event is too new for this version.
+ * notary's own key did not sign the entry. `another_statement`: the entry is not a custody statement, or names another
+ * record. `open`: nothing is wrong, but the proof is incomplete, or the event is too new for this version.
  */
 export type CustodyProblem =
   | "malformed"
@@ -115,7 +116,10 @@ export async function checkCustodyEvent(
   const issuers = typeof issuer === "string" ? { issuer } : issuer;
   const signing = { issuer: statement.issuer, entryIndex: custodyEntry.entryIndex, time: position.time };
   if (!(await isSignedByNotary(issuers, signing, context))) return brokenResult("another_signer");
-  if (statement.contentType !== custodyContentType || statement.subject !== position.subject)
+  if (
+    statement.contentType !== custodyContentType ||
+    ![closedVaultSubject, position.subject].includes(statement.subject)
+  )
     return brokenResult("another_statement");
   if (verdict !== "verified") return { ...readEvent, status: "unknown", problem: "open", summary };
   if (event !== undefined) return { ...readEvent, status: "holds" };

@@ -1,5 +1,5 @@
 /** An entry in a citizen's words: what it is about, what kind of document it is, and who signed it. */
-import { custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
+import { closedVaultSubject, custodyContentType, decodeBase64, thumbprintUri } from "@attestry/core";
 import type { EntrySummary } from "@attestry/core/client";
 import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { checkOperatorStatement } from "@attestry/core/internal/proofs";
@@ -58,7 +58,7 @@ export function describeEntry(
   // Only the notary's own entries are called a register's: anybody can write such a subject.
   const [, register, record] = (isByNotary && /^register:([^/]+)\/(.+)$/s.exec(subject)) || [];
   const [kind] = kindsByMediaType.find(([, type]) => type.test(contentType)) ?? ["file" as const];
-  const isUnnumbered = subject.startsWith("ni:///") || subject === "register:*"; // RFC 6920: it only repeats the hash
+  const isUnnumbered = subject.startsWith("ni:///") || ["register:*", closedVaultSubject].includes(subject); // RFC 6920: it only repeats the hash
   const issuerName = issuer === storedFileIssuer ? words.storedSigner : issuer;
   const issuerLabel = issuer.startsWith("urn:ietf:params:oauth:ckt:") ? words.unnamedSigner : issuerName;
   const plainTitle = isUnnumbered ? undefined : subject;
