@@ -128,6 +128,7 @@ export async function createVault(
     ...disposal,
     ...createObjectListing(deps),
     readExhibit: exhibits.readExhibit,
+    readExhibitToDisclose: exhibits.readExhibitToDisclose,
     findCopies: (id) => findCopies(caseDeps, id),
     listCaseExhibits: exhibits.listCaseExhibits,
     authorize: exhibits.authorize,

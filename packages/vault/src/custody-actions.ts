@@ -19,7 +19,6 @@ import type { LabelSearch } from "./object-labels.ts";
 import { checkNotErased, toVaultObject } from "./object-lookup.ts";
 import { discardCiphertext } from "./objects/object-store.ts";
 import { describeRetention, retentionEndFor } from "./retention.ts";
-import { isPhoto } from "./sidecar-rules.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import type { Actor, Vault, VaultObject } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
@@ -87,12 +86,9 @@ export function createCustodyOperations(deps: CustodyActionDeps): CustodyOperati
   async function findUpgradeError(objects: readonly ObjectFacts[]): Promise<AttestryError | undefined> {
     const keptError = (advice: string) =>
       new AttestryError("POLICY_RETAINED", `This record is kept until it is upgraded. ${advice}`);
-    // A photo is the part of a recording only until the upgrade separates them.
-    const isJoinedPhoto = async (object: ObjectFacts): Promise<boolean> =>
-      isPhoto(object) && (await binding.recordingsOf(object)).length > 0;
     for (const object of objects.filter(isUnerased)) {
       if (await deps.awaitsUpgrade(object.id)) return keptError("Run attestry vault sweep, and see the notary's log.");
-      if (await isJoinedPhoto(object)) return keptError("That runs by itself. See the check file-owners.");
+      if (await binding.isMisjoined(object)) return keptError("That runs by itself. See the check file-owners.");
     }
     return undefined;
   }

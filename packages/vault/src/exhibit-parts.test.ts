@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { access, openTestVault, sampleContent } from "../test-kit/sample-vault.ts";
+import { access, openTestVault, sampleContent, sampleSubtitles } from "../test-kit/sample-vault.ts";
 
 const september = "2025-09-14T10:00:00.000Z";
 const december = "2025-12-02T10:00:00.000Z";
@@ -35,7 +35,9 @@ const pairs: readonly (readonly [name: string, first: File, pauseMs: number, sec
   ["subtitles after a removed card's video", ["MP4", september, []], minuteMs, ["SRT", december, []], false],
   ["subtitles beside another video", ["MP4", december, []], minuteMs, ["SRT", afternoon, [["MOV", afternoon]]], false],
   ["a video beside other subtitles", ["SRT", december, []], minuteMs, ["MP4", afternoon, [["SRT", afternoon]]], false],
-  ["a thumbnail", ["MP4", december], 0, ["THM", december], true],
+  ["notes, just before their video", ["txt", december], 0, ["MP4", december], false],
+  ["a log in an unknown format", ["MP4", december], 0, ["DAT", december], false],
+  ["a thumbnail", ["MP4", december], 0, ["THM", december], false],
   ["undated subtitles before a slow upload", ["SRT"], 30 * minuteMs, ["MP4"], true],
   ["undated subtitles of the day before", ["SRT"], dayMs, ["MP4"], false],
   ["undated subtitles of the day after", ["MP4"], dayMs, ["SRT"], false],
@@ -45,7 +47,7 @@ test("an exhibit's parts are decided when they are stored", async (t) => {
   const vault = await openTestVault(t, { clock: { now: Date.now() - 100 * dayMs } });
   let seed = 0;
   async function upload(stem: string, [extension, modifiedAt, neighbors]: File): Promise<() => Promise<string>> {
-    const content = sampleContent(50, ++seed);
+    const content = /^(SRT|CSV)$/i.test(extension) ? sampleSubtitles(++seed) : sampleContent(50, ++seed);
     const { id } = await vault.beginUpload({ ...access, size: content.length });
     await vault.appendToUpload(id, 0, [content]);
     const beside = neighbors?.map(([other, date]) => ({ name: `DJI_0001.${other}`, size: 50, modifiedAt: date }));

@@ -17,7 +17,7 @@ export interface ExhibitPart extends ObjectFacts {
 }
 
 /** Erased objects are returned too. @throws UNAVAILABLE_MISMATCH when an event is lost that may be of a part */
-export interface ExhibitBinding {
+export interface ExhibitBinding extends Pick<SidecarLinks, "isMisjoined"> {
   partsOf(object: ObjectFacts): Promise<ExhibitPart[]>;
   /** The recordings that the object is a part of, newest first. There are several if one was stored twice. */
   recordingsOf(object: ObjectFacts): Promise<ObjectFacts[]>;
@@ -62,6 +62,7 @@ export function createExhibitBinding(deps: ExhibitBindingDeps): ExhibitBinding {
   }
 
   return {
+    isMisjoined: sidecarLinks.isMisjoined,
     async partsOf(object) {
       const parts = await proofsOf(object);
       for (const sidecar of await sidecarLinks.sidecarsOf(object))

@@ -5,7 +5,7 @@ import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { sha256 } from "@attestry/core";
 import { createIssuer } from "../../server/test-kit/notary.ts";
-import { access, openTestVault, sampleContent, type TestVault } from "../test-kit/sample-vault.ts";
+import { access, openTestVault, sampleContent, sampleSubtitles, type TestVault } from "../test-kit/sample-vault.ts";
 import type { VaultObject, VaultQuery } from "./vault.ts";
 
 const day = 86_400;
@@ -39,7 +39,7 @@ async function dock(t: TestContext) {
   const clock = { now: Date.now() - 100 * day * 1000, unconfirmed: 0 };
   const vault = await openTestVault(t, { recordClasses, clock, unconfirmedSeconds: () => clock.unconfirmed });
   const video = await vault.store(sampleContent(50, 1), { subject: "unit-1/A.MP4", recordClass: "patrol" });
-  const subtitles = await vault.store(sampleContent(50, 2), { subject: "unit-1/A.SRT", recordClass: "patrol" });
+  const subtitles = await vault.store(sampleSubtitles(2), { subject: "unit-1/A.SRT", recordClass: "patrol" });
   const proofs = [
     await storeProof(vault, video.subject, sampleContent(50, 3)),
     await storeProof(vault, subtitles.subject, sampleContent(50, 4)),
@@ -61,7 +61,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
     for (const { id } of objects) await assert.rejects(vault.erase(id, "order 1", access), retained);
   };
   await vault.hold(proof.id, "suit 7", access);
-  const track = await storeSignedBefore(vault, 31, sampleContent(50, 5), "unit-1/A.GPX");
+  const track = await storeSignedBefore(vault, 31, sampleSubtitles(5), "unit-1/A.GPX");
   await refusesAll([...all, track]);
   await vault.release(track.id, "suit 7", access);
   await vault.addCase(subtitles.id, "CR 26/047", access);
@@ -72,7 +72,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
 
   const stranger = createIssuer();
   await vault.notary.issuers.addKey(stranger.signer.publicKey);
-  const content = sampleContent(50, 6);
+  const content = sampleSubtitles(6);
   const { id } = await vault.beginUpload({ ...access, size: 50 });
   await vault.appendToUpload(id, 0, [content]);
   const claims = { digest: sha256(content), subject: "unit-1/A.XML", issuedAt: video.storedAt };
@@ -88,7 +88,7 @@ test("a hold, a class or an open case of any part keeps every part, also one tha
 
 test("a file that comes with a recording of its stem is a part of it, stored before or after, also once its row is deleted", async (t) => {
   const { vault, db } = await dock(t);
-  const store = (subject: string) => vault.store(sampleContent(50, subject.length), { subject });
+  const store = (subject: string) => vault.store(sampleSubtitles(subject.length), { subject });
   const early = await store("unit-2/MAX_3.ASS");
   const video = await store("unit-2/MAX_3.MP4");
   const late = await store("unit-2/MAX_3.csv");
@@ -262,7 +262,7 @@ test("of two cards' recordings with one subject, each has only its own sidecars"
   let seed = 0;
   const storeCard = (...names: readonly string[]): Promise<string[]> => {
     clock.now += 600_000;
-    const store = (name: string) => vault.store(sampleContent(50, ++seed), { subject: `unit-1/${name}` });
+    const store = (name: string) => vault.store(sampleSubtitles(++seed), { subject: `unit-1/${name}` });
     return Array.fromAsync(names, async (name) => (await store(name)).id);
   };
   const [first = "", subtitles] = await storeCard("A.MP4", "A.SRT");

@@ -33,7 +33,8 @@ export interface ExhibitGroup {
 }
 
 /** All methods throw UNAVAILABLE_MISMATCH where they cannot be complete. */
-export interface Exhibits extends Pick<Vault, "readExhibit" | "listCaseExhibits" | "authorize" | "skipHiddenPapers"> {
+export interface Exhibits
+  extends Pick<Vault, "readExhibit" | "readExhibitToDisclose" | "listCaseExhibits" | "authorize" | "skipHiddenPapers"> {
   loadGroup(object: ObjectFacts): Promise<ExhibitGroup>;
   /** The redacted copies that are filed with the object, newest first, also the erased ones. */
   redactedCopiesOf(id: string): Promise<ProvedObject[]>;
@@ -154,6 +155,14 @@ export function createExhibits(deps: ExhibitDeps): Exhibits {
     redactedCopiesOf,
     listFiledInCase,
     readExhibit: async (ref) => describeExhibit(await lookup.findLatest(ref)),
+    async readExhibitToDisclose(ref) {
+      const exhibit = await describeExhibit(await lookup.findLatest(ref));
+      const omittedIds = new Set<string>();
+      for (const part of await binding.partsOf(await lookup.findLatest(exhibit.object.id)))
+        if (await binding.isMisjoined(part))
+          for (const { id } of [part, ...(await binding.partsOf(part))]) omittedIds.add(id);
+      return { ...exhibit, parts: exhibit.parts.filter(({ id }) => !omittedIds.has(id)) };
+    },
     async listCaseExhibits(number) {
       const exhibits = await Array.fromAsync(await listFiledInCase(number), describeExhibit);
       return [...new Map(exhibits.map((exhibit) => [exhibit.object.id, exhibit])).values()];

@@ -123,10 +123,13 @@ async function* withHashChecked(
   if (previousChunk !== undefined) yield previousChunk;
 }
 
+/** What it takes to decrypt an object, or a complete upload. */
+export type EncryptedContent = Pick<ProvedObject, "id" | "size" | "storageId" | "segments" | "header" | "wrappedKey">;
+
 /** The next segment is fetched while the current one is decrypted. */
-async function* readContent(
+export async function* readContent(
   { reader, objects, keys }: VaultDeps,
-  object: ProvedObject,
+  object: EncryptedContent,
   start: number,
   end: number,
 ): AsyncGenerator<Uint8Array> {

@@ -1,6 +1,6 @@
 /**
- * Links sidecars to their recordings. A shared name only suggests a link. It is decided once, when the later file is
- * stored, and is a fact of that file's first event from then on (docs/format/vault.md, "Exhibits").
+ * Links sidecars to their recordings. A shared name only suggests a link, and only subtitles and positions get one. It is
+ * decided once, when the later file is stored, and is a fact of that file's first event from then on (docs/format/vault.md, "Exhibits").
  */
 import { equalBytes } from "@attestry/core";
 import { parseFileSubject } from "@attestry/core/file-subject";
@@ -9,29 +9,33 @@ import { isSidecar, recordingNamesOf } from "@attestry/core/internal/sidecars";
 import type { StatedFact } from "@attestry/core/map";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import type { LabelStore } from "./object-labels.ts";
+import { hasSidecarContent } from "./sidecar-content.ts";
 import {
   belongTogether,
   chooseRecordings,
+  isPhoto,
   isSameTake,
   keepNearest,
   type NewFile,
   type TimedFile,
 } from "./sidecar-rules.ts";
 import { createSidecarSubjects } from "./sidecar-subjects.ts";
-import { predatesOwners } from "./state/custody-facts.ts";
-import { isStated, partFactOf, separatedFactOf, stateOnce } from "./state/owner-facts.ts";
+import { predatesContentRule, predatesOwners } from "./state/custody-facts.ts";
+import { isStated, partFactOf, separatedFactOf, sidecarsCheckedFact, stateOnce } from "./state/owner-facts.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
 /** Erased objects are returned too. @throws UNAVAILABLE_MISMATCH when an event is lost that may be of a linked file */
 export interface SidecarLinks {
   sidecarsOf(recording: ObjectFacts): Promise<ObjectFacts[]>;
   recordingsOf(sidecar: ObjectFacts): Promise<ObjectFacts[]>;
+  /** Whether the file was joined by its name alone, is no sidecar, and waits for the upgrade to separate it. */
+  isMisjoined(file: ObjectFacts): Promise<boolean>;
   /** Decides a new file's links. @param store logs its first event, with these facts */
   storeLinked<T>(file: NewFile, store: (facts: readonly StatedFact[]) => Promise<T>): Promise<T>;
 }
 
 /** Damage to a namesake is reported where it is found. It must not stop an upload, which then stays by itself. */
-const isNamesakeUnreadable = hasCode("UNAVAILABLE_MISMATCH", "POLICY_ERASED");
+const isNamesakeUnreadable = hasCode("UNAVAILABLE_MISMATCH", "POLICY_ERASED", "FATAL_CORRUPT", "NOT_FOUND");
 
 export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "readLabel">): SidecarLinks {
   const { reader, issuer } = deps;
@@ -70,7 +74,8 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
       if (await isStated(notaryState, partFactOf(sidecar.id, recording.id))) linked.push(recording);
       else if ((await predatesOwners(notaryState, sidecar)) && (await predatesOwners(notaryState, recording)))
         undecided.push(await withSigningTime(recording));
-    if (undecided.length === 0 || (await isStated(notaryState, separatedFactOf(sidecar.id)))) return linked;
+    if (linked.length + undecided.length === 0 || (await isStated(notaryState, separatedFactOf(sidecar.id)))) return [];
+    if (undecided.length === 0) return linked;
     // Files without a noted owner are linked by their signing times. No later file can change the outcome.
     const nearest = keepNearest(await withSigningTime(sidecar), undecided);
     return [...linked, ...nearest.map(({ signedAt: _signedAt, ...recording }) => recording)];
@@ -98,12 +103,27 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
       for (const sidecar of candidates)
         if (belongTogether(await withTimes(sidecar), file) && (await isFreeFor(sidecar, file)))
           links.push([sidecar, file]);
-    for (const [sidecar, recording] of links) await sidecarSubjects.add(recording, sidecar);
-    return links.map(([sidecar, recording]) => partFactOf(sidecar.id, recording.id));
+
+    const facts: StatedFact[] = [];
+    for (const [sidecar, recording] of links) {
+      if (!(await hasSidecarContent(deps, sidecar.id))) continue;
+      await sidecarSubjects.add(recording, sidecar);
+      facts.push(partFactOf(sidecar.id, recording.id));
+    }
+    return facts;
   }
 
   return {
     recordingsOf,
+    async isMisjoined(file) {
+      const { notaryState } = issuer;
+      if (!isSidecar(file.subject) || !(await predatesContentRule(notaryState, file))) return false;
+      if ((await isStated(notaryState, sidecarsCheckedFact)) || (await recordingsOf(file)).length === 0) return false;
+      // Of an erased file, only the name and the type are left.
+      if (file.state === "erased") return isPhoto(file);
+      // A damaged file does not parse either. Separating it loses nothing.
+      return !(await hasSidecarContent(deps, file.id).catch(fallbackIf(hasCode("FATAL_CORRUPT"), false)));
+    },
     async sidecarsOf(recording) {
       const sidecars: ObjectFacts[] = [];
       for (const sidecar of isSidecar(recording.subject) ? [] : await findNamesakes(recording))
@@ -114,8 +134,9 @@ export function createSidecarLinks(deps: VaultDeps, labels: Pick<LabelStore, "re
       const seenIds = new Set<string>();
       async function decideUnseen(): Promise<StatedFact[]> {
         const namesakes = (await findNamesakes(file)).filter(({ id }) => !seenIds.has(id));
+        const facts = await decideLinks(file, namesakes);
         for (const { id } of namesakes) seenIds.add(id);
-        return decideLinks(file, namesakes);
+        return facts;
       }
       const stored = await store(await decideUnseen().catch(fallbackIf(isNamesakeUnreadable, [])));
       // Of two files that are stored at the same moment, at least one sees the other now.

@@ -1,4 +1,4 @@
-/** Whether a file with a recording's name belongs to that recording (docs/format/vault.md, "Exhibits"). */
+/** Whether subtitles or positions with a recording's name belong to that recording (docs/format/vault.md, "Exhibits"). */
 import { equalBytes } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import { hasPhotoExtension } from "@attestry/core/internal/sidecars";
@@ -35,9 +35,6 @@ export function isPhoto({ subject, contentType = "" }: Pick<ObjectFacts, "subjec
   return hasPhotoExtension(subject) || (contentType.startsWith("image/") && !/\.thm$/i.test(subject));
 }
 
-/** A transcript or a report is evidence of its own, which staff redact, withhold and keep apart from the recording. */
-const isDocument = ({ subject }: NewFile): boolean => /\.(pdf|doc[xm]?|odt|rtf|wpd|pages|eml|msg)$/i.test(subject);
-
 function dateGapOf(a: TimedFile, b: TimedFile): number | undefined {
   return a.modifiedAt === undefined || b.modifiedAt === undefined ? undefined : Math.abs(a.modifiedAt - b.modifiedAt);
 }
@@ -61,7 +58,7 @@ function placementOf(sidecar: TimedFile, recording: TimedFile): "beside" | "pair
 /** Whether the two came together, or their dates agree. */
 export function belongTogether(sidecar: TimedFile, recording: TimedFile): boolean {
   const placement = placementOf(sidecar, recording);
-  if (isPhoto(sidecar) || isDocument(sidecar) || placement === "paired otherwise") return false;
+  if (placement === "paired otherwise") return false;
   const lagSeconds = sidecar.signedAt - recording.signedAt;
   // Lying beside each other is not enough, since a dock may never be emptied.
   const areSignedTogether = -maxLeadSeconds <= lagSeconds && lagSeconds <= maxLagSeconds;

@@ -342,6 +342,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   readObject(ref: string): Promise<VaultObject>;
   /** The exhibit that the object is, or is a part of. */
   readExhibit(ref: string): Promise<Exhibit>;
+  /** As `readExhibit`, without the files that the upgrade has yet to separate from it. */
+  readExhibitToDisclose(ref: string): Promise<Exhibit>;
   /** The stored copies that the object's erasure leaves, or has left. */
   findCopies(id: string): Promise<RemainingCopies>;
   /** All exhibits of a case, newest first, also the erased ones. None can be missing. */

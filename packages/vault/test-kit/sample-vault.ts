@@ -118,6 +118,11 @@ export function sampleContent(length: number, seed = 1): Uint8Array {
   return new Uint8Array(cipher.update(Buffer.alloc(length)));
 }
 
+/** Subtitles of 50 bytes, which may join a recording. No two seeds below a million give the same. */
+export function sampleSubtitles(seed = 1): Uint8Array<ArrayBuffer> {
+  return new TextEncoder().encode(`1\n00:00:00,000 --> 00:00:01,000\n${`Cue ${seed}`.padEnd(17, ".")}\n`);
+}
+
 /** Yields the content in chunks, as a network delivers it. */
 export function* inPieces(content: Uint8Array, length = 65_536): Generator<Uint8Array> {
   for (let at = 0; at < content.length; at += length) yield content.subarray(at, at + length);

@@ -203,11 +203,15 @@ const filingEvents = [
     return `store ${file.name} again, as ${(await store(world, file.recordClass, file.content)).name}`;
   }),
 
-  defineFileEvent(2, { extension: fc.constantFrom("pdf", "DOCX", "jpg") }, async (world, file, { extension }) => {
-    const fileName = `clip-${world.files.indexOf(file)}.${extension}`;
-    const namesake = await store(world, file.recordClass, randomContent(20), fileName);
-    return `store ${namesake.name}, a ${extension} file with the name of ${file.name}`;
-  }),
+  defineFileEvent(
+    2,
+    { extension: fc.constantFrom("pdf", "DOCX", "jpg", "txt", "srt") },
+    async (world, file, { extension }) => {
+      const fileName = `clip-${world.files.indexOf(file)}.${extension}`;
+      const namesake = await store(world, file.recordClass, randomContent(20), fileName);
+      return `store ${namesake.name}, a ${extension} file with the name of ${file.name}`;
+    },
+  ),
 
   defineFileEvent(3, { to: firstOrSecond, isOnlyRemoved: oneIn(3) }, async (world, file, { to, isOnlyRemoved }) => {
     const target = isOnlyRemoved ? undefined : world.cases[to === 0 ? 1 : 0];

@@ -757,7 +757,7 @@ export interface Disclosure {
   readonly madeAt: string;
   /** ISO 8601 */
   readonly expiresAt: string;
-  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers */
+  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose */
   readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted" | "stopped";
   /** ISO 8601 */
   readonly receivedAt?: string;
@@ -1807,6 +1807,12 @@ export interface PackagePreview {
     readonly id: string;
     readonly title: string;
     readonly officer?: string;
+    /** The exhibit's file, and then its sidecars */
+    readonly files?: readonly {
+      /** As staff know it. A private name is not in the package */
+      readonly name: string;
+      readonly packageName: string;
+    }[];
     /** The other names that its files, proofs and papers have. `original`: of a redacted copy */
     readonly names?: readonly {
       readonly kind: "file" | "record" | "signer" | "original" | "maker" | "reason";

@@ -1,4 +1,7 @@
-/** Sidecars: the files that lie beside a recording under the same name, with any extension that is not a recording's. */
+/**
+ * The names that a sidecar may have: a recording's, with any extension that is not a recording's. A name only makes a
+ * file a candidate. The server decides by the content whether it joins.
+ */
 
 /**
  * The extensions of recordings. The list is finite, because a verifier can show that a file has no recording only by
@@ -14,7 +17,7 @@ function splitName(name: string): { readonly stem: string; readonly extension: s
   return stem === undefined || extension === undefined ? undefined : { stem, extension: extension.toLowerCase() };
 }
 
-/** Whether a file of this name or subject counts as a sidecar if a recording with the same stem exists. */
+/** Whether a file of this name or subject may be a sidecar if a recording with the same stem exists. */
 export function isSidecar(name: string): boolean {
   const { extension } = splitName(name) ?? {};
   return extension !== undefined && extension !== "proof" && !recordingExtensions.includes(extension);

@@ -1,5 +1,6 @@
 /** `@attestry/core/internal/track`: the positions in telemetry, and their table and map. Not a stable API. */
 
+export { isSidecarContent } from "./is-sidecar-content.ts";
 export { listVehicles } from "./list-vehicles.ts";
 export { readCreationTime } from "./mp4-subtitles.ts";
 export { firstPictureTime } from "./mpegts.ts";

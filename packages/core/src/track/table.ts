@@ -23,14 +23,27 @@ interface Line {
   readonly text: string;
 }
 
-/** Yields a point that is not on the earth for each row without a readable position. */
-export function* readTable(content: Uint8Array): Generator<TrackPoint> {
+interface Table {
+  readonly titles: readonly string[];
+  /** Without the empty lines. */
+  readonly rows: IteratorObject<{ readonly offset: number; readonly cells: readonly string[] }>;
+}
+
+export function splitTable(content: Uint8Array): Table {
   const lines = splitLines(content);
   const header = lines.next().value?.text ?? "";
   const separator = [",", ";", "\t"].reduce((best, other) =>
     splitCells(header, other).length > splitCells(header, best).length ? other : best,
   );
-  const titles = splitCells(header, separator);
+  const rows = lines
+    .filter(({ text }) => text.trim() !== "")
+    .map(({ offset, text }) => ({ offset, cells: splitCells(text, separator) }));
+  return { titles: splitCells(header, separator), rows };
+}
+
+/** Yields a point that is not on the earth for each row without a readable position. */
+export function* readTable(content: Uint8Array): Generator<TrackPoint> {
+  const { titles, rows } = splitTable(content);
   const findColumn = (pattern: RegExp): number =>
     titles.findIndex((title) => pattern.test(title) && !otherPlacePattern.test(title));
   const latitudeColumn = findColumn(latitudePattern);
@@ -40,9 +53,7 @@ export function* readTable(content: Uint8Array): Generator<TrackPoint> {
   if (latitudeColumn < 0 || longitudeColumn < 0 || latitudeColumn === longitudeColumn || timeColumns.length === 0)
     return;
   let previousClockMs = 0;
-  for (const { offset, text } of lines) {
-    if (text.trim() === "") continue;
-    const cells = splitCells(text, separator);
+  for (const { offset, cells } of rows) {
     const [latitude, longitude] = [latitudeColumn, longitudeColumn].map((column) => parseDecimal(cells[column]));
     if (latitude === undefined || longitude === undefined) {
       yield unreadPointAt(offset);

@@ -7,6 +7,7 @@ import { principalOfPerson } from "../../../notary/src/access/people/person.ts";
 import { localPrincipal, type Principal } from "../../../notary/src/access/roles.ts";
 import { eventually, override, withPeers } from "../../../server/test-kit/bare-features.ts";
 import { temporaryFolder } from "../../../server/test-kit/notary.ts";
+import { sampleSubtitles } from "../../../vault/test-kit/sample-vault.ts";
 import { custodian, openDisclosureFixture, sampleArchive } from "../../test-kit/disclosure-fixture.ts";
 import type { DisclosureDeps } from "./disclosure-deps.ts";
 import { createDisclosureService, type DisclosureRequest } from "./disclosure-service.ts";
@@ -44,7 +45,7 @@ test("handing evidence over", async (t) => {
   /** A recording with a sidecar and a stored proof, and a second exhibit. */
   async function storeExhibits() {
     const name = `unit-1/${randomUUID()}`;
-    const [video, track] = [await store(`${name}.MP4`), await store(`${name}.GPX`)];
+    const [video, track] = [await store(`${name}.MP4`), await store(`${name}.GPX`, sampleSubtitles())];
     const proof = await store(`${name}.MP4.proof`, await deps.notary.proofFile(video.entryIndex), "application/cose");
     const report = await store();
     return { exhibits: [video.id, report.id], objects: [video.id, track.id, proof.id, report.id] };

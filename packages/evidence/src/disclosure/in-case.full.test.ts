@@ -6,14 +6,15 @@ import { createDisclosureSenderClient } from "@attestry/core/internal/disclosure
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
 import { randomContent } from "../../../server/test-kit/http/vault.ts";
+import { sampleSubtitles } from "../../../vault/test-kit/sample-vault.ts";
 import { startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 
 test("a custodian of some cases", async (t) => {
   const server = await startDiscloser(t);
   const { url, token, sender } = server;
   const vault = createVaultClient({ url, token });
-  const store = async (subject: string) => (await server.store(randomContent(10), { subject })).id;
-  const [own, track] = [await store("unit-1/A.MP4"), await store("unit-1/A.GPX")];
+  const store = async (subject: string, content = randomContent(10)) => (await server.store(content, { subject })).id;
+  const [own, track] = [await store("unit-1/A.MP4"), await store("unit-1/A.GPX", sampleSubtitles())];
   const [sound, both, read] = [await store("unit-1/A.WAV"), await store("report"), await store("photo")];
   const filed = { 1: [own, both], 2: [read], secret: [sound, both] };
   for (const [number, ids] of Object.entries(filed)) for (const id of ids) await vault.addCase(id, number);

@@ -8,6 +8,7 @@ import { judgeContent } from "@attestry/core/client/judge";
 import { contentOf } from "@attestry/core/internal/judge";
 import { readZip } from "../../../portal/test-kit/zip.ts";
 import { randomContent } from "../../../server/test-kit/http/vault.ts";
+import { sampleSubtitles } from "../../../vault/test-kit/sample-vault.ts";
 import { startDiscloser, unpack, wishFor } from "../../test-kit/disclosure.ts";
 
 test("a stored message, as of a counter's scan, is named as one, and verifies by its own proof", async (t) => {
@@ -32,7 +33,7 @@ test("a stored message, as of a counter's scan, is named as one, and verifies by
 
 test("a package has all that a court needs, verifies by itself, and has the same bytes in any range", async (t) => {
   let server = await startDiscloser(t);
-  const [video, gpx, note] = [randomContent(2_200_000), randomContent(300), new Uint8Array()];
+  const [video, gpx, note] = [randomContent(2_200_000), sampleSubtitles(), new Uint8Array()];
   const first = await server.store(video, { subject: "unit-12/stop.mp4", type: "video/mp4" });
   const sidecar = await server.store(gpx, { subject: "unit-12/stop.gpx" });
   const second = await server.store(note, { subject: "../<script>.html", type: "text/html" });

@@ -1,6 +1,6 @@
 /** What other routes share with the vault's routes. */
 
-export { authorizeRefs, permittedCasesOf, requesterOf } from "../routes/case-scope.ts";
+export { authorizeRefs, describeObject, permittedCasesOf, requesterOf } from "../routes/case-scope.ts";
 export { actorOf, sendContent } from "../routes/object-routes.ts";
 export { readOwnUpload, toStoredJson } from "../routes/upload-routes.ts";
 export type { VaultRouteContext } from "../routes/vault-route-context.ts";

@@ -31,13 +31,14 @@ export {
   retentionEndFor,
 } from "../retention.ts";
 export { isPhoto } from "../sidecar-rules.ts";
-export { caseEventKind, predatesOwners } from "../state/custody-facts.ts";
+export { caseEventKind, predatesContentRule, predatesOwners } from "../state/custody-facts.ts";
 export {
   isStated,
   lostPaperFactOf,
   ownerlessFactOf,
   ownersNotedFact,
   separatedFactOf,
+  sidecarsCheckedFact,
   stateFacts,
   stateOnce,
 } from "../state/owner-facts.ts";

@@ -5,6 +5,7 @@ import { createVaultClient } from "@attestry/core/client";
 import { createStaffClient } from "@attestry/core/internal/staff-client";
 import { acceptLink } from "../../../notary/test-kit/access/staff.ts";
 import { randomContent, startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { sampleSubtitles } from "../../test-kit/sample-vault.ts";
 
 const daySeconds = 86_400;
 
@@ -36,7 +37,7 @@ test("a case's hold covers a later exhibit with its sidecar and proof, and is li
   assert.deepEqual((await vault.holdCase("042", "order 7", "suit")).holds, ["order 7"]);
 
   const video = await storeInCases("unit-1/A.MP4", ["42"]);
-  const sidecar = await storeInCases("unit-1/A.SRT", []);
+  const sidecar = await storeInCases("unit-1/A.SRT", [], sampleSubtitles());
   const proof = await server.store(randomContent(10), { subject: "unit-1/A.MP4.proof", type: "application/cose" });
   for (const id of [video, sidecar, proof.id]) {
     await assert.rejects(vault.erase(id, "order 9", "sealed"), /A legal hold prevents erasure: order 7/);

@@ -16,8 +16,12 @@ const noSecret = new Uint8Array();
 const objectFactName = (id: string): string => `vault object ${id}`;
 const storageFactName = (storageId: string): string => `vault storage ${storageId}`;
 
-/** The value of a first event's sequence fact. It is zeros if the object's owner was not noted. */
-const ownerNotedValue = new Uint8Array(32).fill(1);
+/**
+ * Each byte of a first event's sequence fact says what was decided when the object was stored. Each level includes the
+ * lower ones, and 0 means nothing.
+ */
+const firstEventLevels = { ownerNoted: 1, linkedByContent: 2 } as const;
+const levelValueOf = (level: number): Uint8Array<ArrayBuffer> => new Uint8Array(32).fill(level);
 const sequenceFactOf = (id: string, sequence: number, value = new Uint8Array(32)): StatedFact =>
   nextFactVersion(noSecret, { name: objectFactName(id), version: sequence }, value);
 const storageFactOf = ({ storageId, header }: CiphertextRef): StatedFact =>
@@ -31,7 +35,15 @@ const includesFact = (facts: readonly StatedFact[], { name, value }: StatedFact)
  */
 export function eventFactsOf(id: string, sequence: number, ciphertext?: CiphertextRef): StatedFact[] {
   if (ciphertext === undefined) return [sequenceFactOf(id, sequence)];
-  return [sequenceFactOf(id, sequence, ownerNotedValue), storageFactOf(ciphertext)];
+  return [sequenceFactOf(id, sequence, levelValueOf(firstEventLevels.linkedByContent)), storageFactOf(ciphertext)];
+}
+
+type FirstEventRef = Pick<StoredObject, "id" | "storedIndex">;
+
+async function readLevel({ log }: NotaryState, { id, storedIndex }: FirstEventRef): Promise<number> {
+  const { facts = [] } = (await log.readEntry(storedIndex)).statement;
+  const isStated = (level: number): boolean => includesFact(facts, sequenceFactOf(id, 0, levelValueOf(level)));
+  return Object.values(firstEventLevels).find(isStated) ?? 0;
 }
 
 /**
@@ -43,12 +55,13 @@ export function loggedSubjectOf({ sequence, subject }: Pick<CustodyEvent, "seque
 }
 
 /** Whether the object was stored without a note of its owner. */
-export async function predatesOwners(
-  { log }: NotaryState,
-  { id, storedIndex }: Pick<StoredObject, "id" | "storedIndex">,
-): Promise<boolean> {
-  const { facts = [] } = (await log.readEntry(storedIndex)).statement;
-  return !includesFact(facts, sequenceFactOf(id, 0, ownerNotedValue));
+export async function predatesOwners(notaryState: NotaryState, object: FirstEventRef): Promise<boolean> {
+  return (await readLevel(notaryState, object)) < firstEventLevels.ownerNoted;
+}
+
+/** Whether the object was stored while a name was enough to join a recording. */
+export async function predatesContentRule(notaryState: NotaryState, object: FirstEventRef): Promise<boolean> {
+  return (await readLevel(notaryState, object)) < firstEventLevels.linkedByContent;
 }
 
 /** @param statedFacts those of the object's first event. If it states none, any ciphertext fits. */

@@ -13,8 +13,8 @@ const flagOf = (name: string): StatedFact =>
 export const partFactOf = (sidecarId: string, recordingId: string): StatedFact =>
   flagOf(`vault part ${sidecarId} ${recordingId}`);
 
-/** The photo was a part of a recording, until the upgrade made it an exhibit of its own. */
-export const separatedFactOf = (photoId: string): StatedFact => flagOf(`vault separated ${photoId}`);
+/** The file was a part of a recording, until the upgrade made it an exhibit of its own. */
+export const separatedFactOf = (id: string): StatedFact => flagOf(`vault separated ${id}`);
 
 /** The record's paper was erased before the upgrade, and not by an expungement. */
 export const lostPaperFactOf = (paperId: string): StatedFact => flagOf(`vault lost paper ${paperId}`);
@@ -24,6 +24,9 @@ export const ownerlessFactOf = (paperId: string): StatedFact => flagOf(`vault ow
 
 /** The upgrade has reached every file of the versions that noted no owners. */
 export const ownersNotedFact: StatedFact = flagOf("vault owners noted");
+
+/** The upgrade has reached every file of the versions that joined files by their names. */
+export const sidecarsCheckedFact: StatedFact = flagOf("vault sidecars checked");
 
 export async function isStated(notaryState: NotaryState, fact: StatedFact): Promise<boolean> {
   return (await notaryState.compareFacts([fact])) === "all";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
 import { encodeUtf8 } from "@attestry/core";
-import { access, openTestVault, sampleContent, type TestVault } from "../../test-kit/sample-vault.ts";
+import { access, openTestVault, sampleContent, sampleSubtitles, type TestVault } from "../../test-kit/sample-vault.ts";
 import { encryptLabel } from "../format/label-encryption.ts";
 
 const retained = { code: "POLICY_RETAINED" };
@@ -19,7 +19,7 @@ async function labelled(t: TestContext) {
   const vault = await openTestVault(t);
   assert.equal(vault.upgrade, undefined);
   const video = await vault.store(sampleContent(50, 1), { subject: "unit-1/A.MP4" });
-  const subtitles = await vault.store(sampleContent(50, 2), { subject: "unit-1/A.SRT" });
+  const subtitles = await vault.store(sampleSubtitles(2), { subject: "unit-1/A.SRT" });
   await label(vault, video.id, "Roe 7");
   return { vault: await vault.reopen(), video, subtitles };
 }

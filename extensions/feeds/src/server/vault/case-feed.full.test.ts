@@ -43,6 +43,7 @@ interface Row {
   readonly sidecar?: string;
 }
 
+const route = JSON.stringify({ type: "Point", coordinates: [-97.2, 32.6] });
 const hashOf = (content: string): string => encodeHex(sha256(encodeUtf8(content)));
 
 function exportOf(rows: readonly Row[]): Record<string, string> {
@@ -97,7 +98,7 @@ test("a camera vendor's nights", async (t) => {
     (await server.notary.find({ digest: sha256(encodeUtf8(content)), limit: 1 })).entries.length > 0;
   const listNames = async (name: string) =>
     (await vault.find({ text: `${name}.mp4` })).objects.map(({ privateName }) => privateName);
-  const interview = { name: "Interview_Jane_Roe", case: "26-2", category: "Felony", sidecar: "{}" };
+  const interview = { name: "Interview_Jane_Roe", case: "26-2", category: "Felony", sidecar: route };
   const first: Row[] = [
     interview,
     { name: "mistagged", case: "26-1" },
@@ -110,7 +111,7 @@ test("a camera vendor's nights", async (t) => {
     { ...interview, category: "Test", isEdited: true },
     { name: "mistagged", case: "26-3", category: "Felony", recorded: "12/20/2026 3:05 PM", isEdited: true },
     { name: "retagged", case: "26-4" },
-    { name: "swapped", case: "26-1", content: "another video", sidecar: "[]", isEdited: true },
+    { name: "swapped", case: "26-1", content: "another video", sidecar: `${route}\n`, isEdited: true },
     { name: "untagged" },
     { name: "new", case: "26-1" },
     { name: "bad", case: "26-1", recorded: "13/45/2026" },

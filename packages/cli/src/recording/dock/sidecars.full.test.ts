@@ -69,10 +69,12 @@ test("a dock tells the vault which files lay beside each other", async (t) => {
     dock.kill("SIGKILL");
     await closed;
   });
-  const find = (name: string) => vault.object(encodeHex(sha256(encodeUtf8(name))));
+  const contentOf = (name: string): string =>
+    name.endsWith(".CSV") ? `time,lat,lon,unit\n1,40.4,-3.7,${name}\n` : name;
+  const find = (name: string) => vault.object(encodeHex(sha256(encodeUtf8(contentOf(name)))));
   async function copy(date: string, ...names: readonly string[]): Promise<void> {
     for (const name of names) {
-      writeFileSync(join(card, name), name);
+      writeFileSync(join(card, name), contentOf(name));
       utimesSync(join(card, name), new Date(date), new Date(date));
     }
     for (const name of names)

@@ -8,6 +8,7 @@ import { storedFileIssuer } from "@attestry/core/internal/owners";
 import type { ExhibitList } from "@attestry/core/internal/package";
 import { override } from "../../../../server/test-kit/bare-features.ts";
 import type { Exhibit, VaultObject } from "../../../../vault/src/vault.ts";
+import { sampleSubtitles } from "../../../../vault/test-kit/sample-vault.ts";
 import { openDisclosureFixture } from "../../../test-kit/disclosure-fixture.ts";
 import { readArchive } from "./archive.ts";
 import { assemblePackage } from "./assemble-package.ts";
@@ -37,11 +38,11 @@ test("a package", async (t) => {
     };
   }
   const [video, report] = [await store("unit-1/A.MP4"), await store("report")];
-  const track = await store("unit-1/A.GPX");
+  const track = await store("unit-1/A.GPX", sampleSubtitles());
   /** Gives the video these parts. */
   async function setParts(t: TestContext, parts: Exhibit["parts"]): Promise<void> {
     const exhibit = await vault.readExhibit(video.id);
-    t.mock.method(vault, "readExhibit", async () => ({ ...exhibit, parts }));
+    t.mock.method(vault, "readExhibitToDisclose", async () => ({ ...exhibit, parts }));
   }
 
   await t.test("numbers its exhibits in the given order, each once, with its sidecars", async () => {

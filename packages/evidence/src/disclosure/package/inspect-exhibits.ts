@@ -61,7 +61,7 @@ export async function inspectExhibits(
 ): Promise<InspectedExhibit[]> {
   const requestedExhibits = await Array.fromAsync(new Set(ids), async (id) => ({
     id,
-    ...(await vault.readExhibit(id)),
+    ...(await vault.readExhibitToDisclose(id)),
   }));
   const exhibits = requestedExhibits.map(({ id, object, parts }) => {
     // Whoever names a sidecar may not mean to hand over its recording.

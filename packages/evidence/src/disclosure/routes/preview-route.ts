@@ -4,11 +4,12 @@ import { vaultActionOf } from "@attestry/core/internal/orders";
 import { principalOf } from "@attestry/notary/internal/access";
 import { defineResource, type ReplyOf } from "@attestry/platform/internal/http";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import { type AttributedRecord, isUnerased } from "@attestry/vault/internal/vault";
-import type { FastifyInstance } from "fastify";
+import { describeObject } from "@attestry/vault/internal/routes";
+import { type AttributedRecord, isUnerased, type VaultObject } from "@attestry/vault/internal/vault";
+import type { FastifyInstance, FastifyRequest } from "fastify";
 import { Type } from "typebox";
 import type { DisclosureDeps } from "../disclosure-deps.ts";
-import { exhibitTitleOf } from "../package/exhibit-title.ts";
+import { exhibitTitleOf, isRecordNumber } from "../package/exhibit-title.ts";
 import { type PackageScope, readPackageScope } from "../package/package-scope.ts";
 import { listRevealedNames } from "../package/revealed-names.ts";
 
@@ -55,6 +56,15 @@ const previewSchema = defineResource("PackagePreview", "What a package would rev
       id: Type.String(),
       title: Type.String(),
       officer: optionalText,
+      files: Type.Optional(
+        Type.Array(
+          Type.Object({
+            name: Type.String({ description: "As staff know it. A private name is not in the package" }),
+            packageName: Type.String(),
+          }),
+          { description: "The exhibit's file, and then its sidecars" },
+        ),
+      ),
       names: Type.Optional(
         Type.Array(
           Type.Object({
@@ -89,18 +99,33 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
   const config = { permission: "object:export", allowsCaseScope: true } as const;
 
   async function previewExhibit(
+    request: FastifyRequest,
     scope: PackageScope,
     id: string,
     position: number,
   ): Promise<ReplyOf<typeof previewSchema>["exhibits"][number]> {
-    const { object, parts } = await vault.readExhibit(id);
+    const { object, parts } = await vault.readExhibitToDisclose(id);
     const { notes } = await vault.readLabel(object.id);
     const files = [object, ...parts.filter(({ role }) => role === "sidecar")];
     const records = (await Array.fromAsync(files, (file) => vault.readCustodyByCase(file.id))).flat();
     const events = records.map((record) => toEventJson(scope, record));
     const title = exhibitTitleOf(object, notes?.title);
-    const names = await listRevealedNames(deps, position, [object, ...files.slice(1).filter(isUnerased)]);
-    return { id: object.id, title, officer: notes?.officer || undefined, names, events };
+
+    const leavingFiles = [object, ...files.slice(1).filter(isUnerased)];
+    const names = await listRevealedNames(deps, position, leavingFiles);
+    const packageNames = names.filter(({ kind }) => kind === "file").map(({ text }) => text);
+    const namedFiles = await Array.fromAsync(leavingFiles, async (file, index) => ({
+      name: await readStaffName(request, file),
+      packageName: packageNames[index] as string,
+    }));
+    return { id: object.id, title, officer: notes?.officer || undefined, files: namedFiles, names, events };
+  }
+
+  /** The name that this user sees among the stored files. */
+  async function readStaffName(request: FastifyRequest, file: VaultObject): Promise<string> {
+    const { privateName } = await describeObject(vault, request, file);
+    if (privateName !== undefined || isRecordNumber(file.subject)) return privateName ?? file.subject;
+    return (await vault.readLabel(file.id)).file?.name ?? exhibitTitleOf(file, undefined);
   }
 
   app.post("/v1/packages/preview", {
@@ -119,7 +144,7 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
       return {
         case: scope.caseFile?.number,
         cases: scope.choices.map(({ number }) => number),
-        exhibits: await Array.fromAsync(ids, (id, position) => previewExhibit(scope, id, position)),
+        exhibits: await Array.fromAsync(ids, (id, position) => previewExhibit(request, scope, id, position)),
       };
     },
   });

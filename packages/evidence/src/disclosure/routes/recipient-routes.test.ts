@@ -44,7 +44,7 @@ test("the recipient's routes", async (t) => {
   /** A disclosure of a new object, and somebody who has its link. */
   async function disclose(members: Partial<Disclosure> = {}) {
     const { id: object, size } = await store();
-    const row = await addRow({ objects: object, ...members });
+    const row = await addRow({ exhibits: object, objects: object, ...members });
     const archive = buildArchive(sampleArchive(row.id), [{ path: "video.mp4", object, size, checksum: 0 }]);
     await archiveStore.put("disclosure", archive, row.expires_at);
     const link = disclosureLinkOf(deps, row);

@@ -73,7 +73,7 @@ const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent t
   expiresAt: timeSchema,
   state: Type.Enum(["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted", "stopped"], {
     description:
-      "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers",
+      "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose",
   }),
   receivedAt: Type.Optional(timeSchema),
 });

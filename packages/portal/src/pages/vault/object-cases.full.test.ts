@@ -9,6 +9,7 @@ import type { Page } from "playwright-core";
 import type { Role } from "../../../../notary/src/access/roles.ts";
 import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
 import { temporaryFolder } from "../../../../server/test-kit/notary.ts";
+import { sampleSubtitles } from "../../../../vault/test-kit/sample-vault.ts";
 import {
   builtPortal,
   checkAccessibility,
@@ -30,7 +31,9 @@ async function look(page: Page, name: string): Promise<void> {
   await screenshot(page, name);
 }
 
-const fileOf = (name: string) => ({ name, mimeType: "application/octet-stream", buffer: randomBytes(20) });
+const contentOf = (name: string) =>
+  name.endsWith(".SRT") ? Buffer.from(sampleSubtitles(name.length)) : randomBytes(20);
+const fileOf = (name: string) => ({ name, mimeType: "application/octet-stream", buffer: contentOf(name) });
 
 /** On the page of a case that has one exhibit. */
 async function storeInCase(page: Page): Promise<void> {
@@ -84,7 +87,7 @@ test("a case from filing to disposal", async (t) => {
   };
   await server.ask("POST", "/v1/record-classes", { body: { name: "patrol", retention: 86_400 } });
   const store = (subject: string, type = "video/mp4") =>
-    server.store(randomBytes(20), { subject, type, recordClass: "patrol" });
+    server.store(contentOf(subject), { subject, type, recordClass: "patrol" });
   const video = await store("unit-1/A.MP4");
   const proof = await store("unit-1/A.MP4.proof", "application/cose");
   for (const subject of ["unit-1/A.SRT", "unit-1/B.MP4"]) await store(subject);

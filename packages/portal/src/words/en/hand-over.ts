@@ -8,7 +8,7 @@ export const words = {
   exportTitle: (count: number): string => `Export ${count === 1 ? "1 exhibit" : `${count} exhibits`} for a court`,
   discloseTitle: (count: number): string => `Disclose ${count === 1 ? "1 exhibit" : `${count} exhibits`}`,
   contents:
-    "The package contains the exhibits with their companion files, titles, officers, proofs and custody records. It also has an index, a draft declaration and a page that verifies everything. Notes are not included.",
+    "The package contains the exhibits with their subtitles, positions, titles, officers, proofs and custody records. It also has an index, a draft declaration and a page that verifies everything. Notes are not included.",
   unredacted: "These have a redacted copy, but you have chosen the unredacted original:",
   case: "Case",
   caseHint: "Actions for other cases are withheld.",
@@ -17,12 +17,15 @@ export const words = {
   noCase: "These exhibits share no case, so all actions for a case are withheld.",
   notOneCase: "Choose exhibits from one case.",
   preview: {
+    files: {
+      heading: "Files that the recipient gets",
+      renamed: (name: string): string => `(the recipient sees it as ${name})`,
+    },
     names: {
       heading: "Names and titles that the recipient reads",
       kinds: {
         title: "Title",
         officer: "Officer",
-        file: "File name",
         record: "Record number",
         signer: "Signed by",
         original: "The original’s record number",
@@ -89,7 +92,8 @@ export const words = {
       received: "Receipt confirmed",
       withdrawn: "Revoked",
       expired: "Expired",
-      stopped: "Stopped: a register no longer releases one of its documents, so the link does not work",
+      stopped:
+        "Stopped: one of its files may no longer go out, so the link does not work. Disclose again what the recipient needs",
       interrupted: "Interrupted: disclose it again",
     },
   },

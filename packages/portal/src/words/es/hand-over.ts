@@ -11,7 +11,7 @@ export const words: typeof en = {
   exportTitle: (count) => `Exportar ${exhibits(count)} para un tribunal`,
   discloseTitle: (count) => `Entregar ${exhibits(count)}`,
   contents:
-    "El paquete tiene las pruebas con sus archivos adjuntos, títulos, agentes y comprobantes, la custodia de cada una, un índice, un borrador de declaración y una página que lo verifica todo. Las notas se quedan aquí.",
+    "El paquete tiene las pruebas con sus subtítulos, posiciones, títulos, agentes y comprobantes, la custodia de cada una, un índice, un borrador de declaración y una página que lo verifica todo. Las notas se quedan aquí.",
   unredacted: "Estas tienen una copia con partes ocultas, pero usted eligió el original completo:",
   case: "Caso",
   caseHint: "Lo que se hizo para otros casos queda reservado.",
@@ -20,12 +20,15 @@ export const words: typeof en = {
   noCase: "Estas pruebas no comparten un caso, así que lo que se hizo para un caso queda reservado.",
   notOneCase: "Elija pruebas de un solo caso.",
   preview: {
+    files: {
+      heading: "Archivos que recibe el destinatario",
+      renamed: (name) => `(el destinatario lo ve como ${name})`,
+    },
     names: {
       heading: "Nombres y títulos que lee el destinatario",
       kinds: {
         title: "Título",
         officer: "Agente",
-        file: "Nombre del archivo",
         record: "Número del documento",
         signer: "Firmado por",
         original: "Número del documento original",
@@ -91,7 +94,8 @@ export const words: typeof en = {
       received: "Recepción confirmada",
       withdrawn: "Revocada",
       expired: "Vencida",
-      stopped: "Detenida: un registro ya no facilita uno de sus documentos, por lo que el enlace no funciona",
+      stopped:
+        "Detenida: uno de sus archivos ya no puede salir, por lo que el enlace no funciona. Entregue de nuevo lo que necesite el destinatario",
       interrupted: "Interrumpida: entréguela de nuevo",
     },
   },

@@ -8,6 +8,7 @@ import {
   localLocation,
   openTestVault,
   sampleContent,
+  sampleSubtitles,
   temporaryFolder,
 } from "../../../../vault/test-kit/sample-vault.ts";
 import { runChecks } from "./finding.ts";
@@ -50,7 +51,7 @@ for (const way of ["order", "disposal"])
     let vault = await openTestVault(t, { clock: { now: Date.now() - 9 * 86_400_000 } });
     let seed = 0;
     const store = async (extension: string) =>
-      (await vault.store(sampleContent(50, ++seed), { subject: `dock/K.${extension}` })).id;
+      (await vault.store(sampleSubtitles(++seed), { subject: `dock/K.${extension}` })).id;
     const check = async () =>
       (await runChecks(storedFileChecks, { vault, registers: undefined, ownersUpgrade: undefined }))
         .map(({ result, code, about }) => `${result} ${code} ${about}`)

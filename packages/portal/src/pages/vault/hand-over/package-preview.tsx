@@ -50,6 +50,7 @@ export function PackagePreviewList({ preview, actionWords, decisions, onChange }
   };
   return (
     <>
+      <LeavingFiles preview={preview} />
       <RevealedNames preview={preview} />
       <p>
         {words.counts(shownEvents.length, allEvents.length - shownEvents.length)}{" "}
@@ -59,16 +60,40 @@ export function PackagePreviewList({ preview, actionWords, decisions, onChange }
         <summary>{words.heading}</summary>
         <p>{words.hint}</p>
         {isOpen &&
-          preview.exhibits.map(({ id, title, officer, events }) => (
+          preview.exhibits.map(({ id, title, officer, events, files }) => (
             <fieldset key={id} class="confirm__events">
               <legend class="field__label">
-                <bdi>{[title, officer].filter(Boolean).join(" · ")}</bdi>
+                <bdi>{[...new Set([files?.[0]?.name, title, officer])].filter(Boolean).join(" · ")}</bdi>
               </legend>
               {events.map(renderEvent)}
             </fieldset>
           ))}
       </details>
     </>
+  );
+}
+
+/** Every file is listed, however many there are, since a sidecar leaves without being selected. */
+function LeavingFiles({ preview: { exhibits } }: Pick<PreviewProps, "preview">): VNode {
+  const words = useHandOverWords().preview.files;
+  return (
+    <details open>
+      <summary>{words.heading}</summary>
+      <ol class="confirm__names">
+        {exhibits.map(({ id, files = [] }) => (
+          <li key={id}>
+            {files.map(({ name, packageName }) => (
+              <div key={packageName}>
+                <strong>
+                  <bdi>{name}</bdi>
+                </strong>{" "}
+                <bdi>{words.renamed(packageName)}</bdi>
+              </div>
+            ))}
+          </li>
+        ))}
+      </ol>
+    </details>
   );
 }
 
@@ -85,7 +110,8 @@ function RevealedNames({ preview: { exhibits } }: Pick<PreviewProps, "preview">)
             <li key={id}>
               {[{ kind: "title", text: title } as const, { kind: "officer", text: officer } as const, ...names].map(
                 ({ kind, text }) =>
-                  text !== undefined && (
+                  text !== undefined &&
+                  kind !== "file" && (
                     <div key={`${kind} ${text}`}>
                       <strong>{words.kinds[kind]}:</strong> <bdi>{text}</bdi>
                     </div>

@@ -9,8 +9,8 @@ import { readSegmentList, type SegmentList } from "../segment-list.ts";
 
 export interface RouteSource {
   readonly object: VaultObject;
-  /** Whether it belongs to the video by its name. Any other is read only once it is chosen, since reading is recorded. */
-  readonly isNamedAlike: boolean;
+  /** Whether it is a part of the video's exhibit. Any other is read, and goes into a clip, only once it is chosen. */
+  readonly isSidecar: boolean;
 }
 
 /** Positions in another file than the video. */
@@ -52,14 +52,12 @@ export async function findRouteSources(vault: VaultClient, video: VaultObject): 
     ),
   ]);
   const namedLogs = namedPages.flatMap(({ objects }) => objects);
-  // Cards reuse names, so of several logs with the video's name none is taken for granted.
-  const namedAlike = [...sidecars, ...(namedLogs.length === 1 ? namedLogs : [])];
   const caseLogs = casePages
     .flatMap(({ objects }) => objects)
     .filter((log) => caseLogExtensions.some((extension) => log.subject.toLowerCase().endsWith(extension)));
-  return [...namedAlike, ...namedLogs, ...caseLogs]
+  return [...sidecars, ...namedLogs, ...caseLogs]
     .filter((object, index, all) => object.state === "whole" && all.findIndex(({ id }) => id === object.id) === index)
-    .map((object) => ({ object, isNamedAlike: namedAlike.includes(object) }));
+    .map((object) => ({ object, isSidecar: sidecars.includes(object) }));
 }
 
 export async function readRouteFile(

@@ -23,7 +23,7 @@ export function RouteView({ words, route, recording, playhead, videoSeconds }: R
   const labels = words.route;
   const tracks = sourceId === "" ? embeddedTracks : (file?.tracks ?? []);
   const hasChoice =
-    sources.length + Number(embeddedTracks.length > 0) > 1 || sources.some(({ isNamedAlike }) => !isNamedAlike);
+    sources.length + Number(embeddedTracks.length > 0) > 1 || sources.some(({ isSidecar }) => !isSidecar);
   if (tracks.length === 0 && !hasChoice && problem === undefined) return null;
   // Only a stream's own metadata lies in the recording's segments. All other positions have their time in the video.
   const isInSegments = sourceId === "" && tracks[0]?.positions[0]?.shownAtMs === undefined;

@@ -40,7 +40,7 @@ export function useRoute({ vault }: VaultContext, video: VaultObject, purpose: s
   );
   const [embeddedTracks = [], sources = []] = found.value ?? [];
   const [choice, setChoice] = useState<{ readonly sourceId?: string; readonly offsetText?: string }>({});
-  const defaultSource = embeddedTracks.length > 0 ? undefined : sources.find(({ isNamedAlike }) => isNamedAlike);
+  const defaultSource = embeddedTracks.length > 0 ? undefined : sources.find(({ isSidecar }) => isSidecar);
   const { sourceId = defaultSource?.object.id ?? "" } = choice;
   const source = sources.find(({ object }) => object.id === sourceId);
   const read = useRemote(async () => source && readRouteFile(vault, video, source.object, purpose), sourceId);

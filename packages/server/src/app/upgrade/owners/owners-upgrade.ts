@@ -1,6 +1,6 @@
 /**
- * Gives the files of versions up to 0.5.0 their owners. It is safe to interrupt and to repeat. Until it has reached a
- * paper or a joined photo, that file cannot be disposed of, and a paper counts as closed.
+ * Gives the papers of versions up to 0.5.0 their records, and separates the files that versions up to 0.7.0 wrongly joined
+ * to a recording. It is safe to interrupt and to repeat. Until it has reached such a file, that file cannot be disposed of, and a paper counts as closed.
  */
 import { AttestryError, isAttestryError } from "@attestry/core";
 import { runEvery } from "@attestry/core/internal/every";
@@ -15,16 +15,17 @@ import type { VaultComponents } from "@attestry/vault/internal/start";
 import type { ObjectFacts } from "@attestry/vault/internal/tables";
 import {
   createObjectListing,
-  isPhoto,
   isStated,
   lostPaperFactOf,
   ownerlessFactOf,
   ownersNotedFact,
+  predatesContentRule,
   predatesOwners,
+  sidecarsCheckedFact,
   stateOnce,
 } from "@attestry/vault/internal/vault";
 import { claimPapers } from "./claim-papers.ts";
-import { separatePhoto } from "./separate-photo.ts";
+import { separateIfMisjoined } from "./separate-file.ts";
 
 export interface OwnersUpgrade {
   /** Never rejects. A large office's upgrade goes on after this has resolved, and one that fails is tried again. */
@@ -50,8 +51,8 @@ const actor = { who: "notary (upgrade)", purpose: "a register's paper is kept as
 /** Undefined if there is nothing to upgrade. */
 export async function findOwnersUpgrade(deps: OwnersUpgradeDeps): Promise<OwnersUpgrade | undefined> {
   const { issuer, logger } = deps.vault;
-  const isFinished = (): Promise<boolean> => isStated(issuer.notaryState, ownersNotedFact);
-  if ((await isFinished()) || !(await hasEarlierFiles(deps.vault))) return undefined;
+  const isFinished = (): Promise<boolean> => isStated(issuer.notaryState, sidecarsCheckedFact);
+  if ((await isFinished()) || !(await hasEarlierFiles(deps.vault, predatesContentRule))) return undefined;
   let isStarted = false;
   async function run(signal: AbortSignal): Promise<void> {
     if (isStarted && !(await isFinished()) && (await deps.mayWrite())) await upgradeAll(deps, signal);
@@ -68,10 +69,10 @@ export async function findOwnersUpgrade(deps: OwnersUpgradeDeps): Promise<Owners
 }
 
 /** A row suggests the oldest file. An edited one can only delay the upgrade, which keeps files longer and closed. */
-async function hasEarlierFiles({ reader, issuer }: VaultComponents): Promise<boolean> {
+async function hasEarlierFiles({ reader, issuer }: VaultComponents, predates: typeof predatesOwners): Promise<boolean> {
   const isEarlier = async (): Promise<boolean> => {
     const oldest = await reader.suggestOldest();
-    return oldest !== undefined && predatesOwners(issuer.notaryState, oldest);
+    return oldest !== undefined && predates(issuer.notaryState, oldest);
   };
   // A damaged row must not stop the start. The upgrade then runs, and reports it.
   return isEarlier().catch(fallbackIf(isAttestryError, true));
@@ -80,7 +81,9 @@ async function hasEarlierFiles({ reader, issuer }: VaultComponents): Promise<boo
 async function upgradeAll(deps: OwnersUpgradeDeps, signal: AbortSignal): Promise<void> {
   const { vault, registers } = deps;
   const { listAll } = createObjectListing(vault);
-  let skippedCount = registers === undefined ? 0 : await claimPapers(registers, vault.papers, signal);
+  const lacksOwners =
+    !(await isStated(vault.issuer.notaryState, ownersNotedFact)) && (await hasEarlierFiles(vault, predatesOwners));
+  let skippedCount = registers === undefined || !lacksOwners ? 0 : await claimPapers(registers, vault.papers, signal);
   let beforeIndex: number | undefined = await vault.notary.state.read(() => vault.notary.state.coveredSize());
   while (beforeIndex !== undefined) {
     const { objects, unreadableCount, next } = await listAll(beforeIndex);
@@ -97,13 +100,14 @@ async function upgradeAll(deps: OwnersUpgradeDeps, signal: AbortSignal): Promise
       "UNAVAILABLE_MISMATCH",
       `Files or records that cannot be read: ${skippedCount}. Run attestry audit.`,
     );
-  await stateOnce(vault.issuer, ownersNotedFact);
+  if (lacksOwners) await stateOnce(vault.issuer, ownersNotedFact);
+  await stateOnce(vault.issuer, sidecarsCheckedFact);
 }
 
 /** Returns false if the file must wait for the registers. */
 async function upgradeFile(deps: OwnersUpgradeDeps, object: ObjectFacts): Promise<boolean> {
   const { vault, registers } = deps;
-  if (isPhoto(object)) await separatePhoto(vault, object);
+  await separateIfMisjoined(vault, object);
   const paper = await vault.papers.read(object);
   if (!paper?.awaitsUpgrade) return true;
   if (object.state === "whole") await cancelDisposal(deps, paper);

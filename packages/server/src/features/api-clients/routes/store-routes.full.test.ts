@@ -10,6 +10,7 @@ import { contentOf } from "../../../../../core/src/client/judge/read-content.ts"
 import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import type { Role } from "../../../../../notary/src/access/roles.ts";
 import { isOnlyStored } from "../../../../../notary/src/log/only-stored.ts";
+import { sampleSubtitles } from "../../../../../vault/test-kit/sample-vault.ts";
 import { randomContent, startVaultServer } from "../../../../test-kit/http/vault.ts";
 
 async function startOffice(t: TestContext) {
@@ -100,11 +101,12 @@ test("a sidecar joins only the recording that the same person sent it with", asy
   const { creator, custodian } = await startOffice(t);
   const video = randomContent(100);
   const recording = await store(custodian, "DJI_0001.MP4", video);
-  await store(custodian, "DJI_0001.SRT", randomContent(10), video);
+  await store(custodian, "DJI_0001.SRT", sampleSubtitles(1), video);
   const separate = [
     await store(custodian, "DJI_0001.JPG", randomContent(10), video),
-    await store(custodian, "DJI_0001.GPX", randomContent(10)),
-    await store(creator, "DJI_0001.XML", randomContent(10), video),
+    await store(custodian, "DJI_0001.GPX", sampleSubtitles(2)),
+    await store(creator, "DJI_0001.XML", sampleSubtitles(3), video),
+    await store(custodian, "DJI_0001.VTT", randomContent(10), video),
   ];
   const { objects } = await custodian.find({ withoutParts: true });
   assert.deepEqual(new Set(objects.map(({ id }) => id)), new Set([recording, ...separate].map(({ id }) => id)));

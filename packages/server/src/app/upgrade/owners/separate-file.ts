@@ -1,4 +1,7 @@
-/** Makes a photo an exhibit of its own, which versions up to 0.5.0 had joined to the recording of the same name. */
+/**
+ * Makes a file an exhibit of its own that is neither subtitles nor positions. Versions up to 0.7.0 joined such a file to
+ * the recording of the same name.
+ */
 import { caseFilingOrder, filedIdsOf, isDisclosureOrder, legalHoldsOf } from "@attestry/core/internal/orders";
 import type { VaultComponents } from "@attestry/vault/internal/start";
 import type { ObjectFacts } from "@attestry/vault/internal/tables";
@@ -12,20 +15,23 @@ import {
   stateOnce,
 } from "@attestry/vault/internal/vault";
 
-const actor: Actor = { who: "notary (upgrade)", purpose: "an earlier version joined a photo and a recording" };
+const actor: Actor = {
+  who: "notary (upgrade)",
+  purpose: "an earlier version joined a file and a recording by their names",
+};
 
 /** Safe to repeat. Each side first gets all that kept it while they were one. */
-export async function separatePhoto(vault: VaultComponents, photo: ObjectFacts): Promise<void> {
+export async function separateIfMisjoined(vault: VaultComponents, file: ObjectFacts): Promise<void> {
   const { binding, custody, exhibits, issuer } = vault;
-  if ((await binding.recordingsOf(photo)).length === 0) return;
-  await custody.withExhibit(photo.id, actor, async (exhibit, target) => {
+  if (!(await binding.isMisjoined(file))) return;
+  await custody.withExhibit(file.id, actor, async (exhibit, target) => {
     if (isUnerased(target)) {
       await custody.stopDisposal(exhibit, actor);
       for (const recording of (await binding.recordingsOf(target)).filter(isUnerased))
         await copyProtection(vault, await exhibits.loadGroup(recording), recording.id);
       await copyProtection(vault, exhibit, target.id);
     }
-    await stateOnce(issuer, separatedFactOf(photo.id));
+    await stateOnce(issuer, separatedFactOf(file.id));
   });
 }
 
