@@ -2,7 +2,7 @@
 export const commonOptions: Readonly<Record<string, string>> = {
   init: "--data --yes --for --out --name --public-url --time-zone --registers --backup-to --passphrase-file",
   up: "--data --port --host --public-url --tls-cert --tls-key --passphrase-file --database --backup-to --no-ledger",
-  notarize: "--server --data --out --subject --supersedes --reason --store --key --json",
+  notarize: "--server --data --out --subject --add-page --supersedes --reason --store --key --json",
   seal: "--server --out --subject --print-address --key --json",
   container: "--out --server --key --pdf-certificate --pdf-key --json",
   verify: "--genuine --server --offline --trust --verbose --json",

@@ -3,6 +3,7 @@
  * Each thread of `notarize` loads it in place of the whole package.
  */
 export { concatBytes, decodeBase64Url, decodeHex, encodeBase64, equalBytes } from "./bytes.ts";
+export { recordNumberOf } from "./client/record-number.ts";
 export { keyThumbprint } from "./cose/cose-key.ts";
 export { type Algorithm, type PublicKey, publicKey, rsaPublicKey, type Signer } from "./crypto/index.ts";
 export { fromBagProofPath, toBagProofPaths } from "./document/bagit-proof-paths.ts";

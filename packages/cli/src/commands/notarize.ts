@@ -12,11 +12,13 @@ import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
 import { type FoundFile, standardInput, type WalkEvents, walkFiles } from "../files/walk-files.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { omitUndefined } from "../library/arguments.ts";
+import { checkDeclarations } from "../notarize/check-declarations.ts";
 import { revokerHelp } from "../notarize/check-may-revoke.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
 import type { FileEnding } from "../notarize/end-entries.ts";
 import { withNotes, writeProof } from "../notarize/file-outcome.ts";
 import { type NotarizeFilesOptions, notarizeFiles } from "../notarize/notarize-files.ts";
+import { notarizePages } from "../notarize/pages.ts";
 import { readEarlierFile } from "../notarize/read-earlier-file.ts";
 import { registerFile } from "../notarize/register-file.ts";
 import { createRunSummary, type RunSummary } from "../notarize/run-summary.ts";
@@ -49,7 +51,9 @@ const flags = {
   "--only": "with --supersedes, replace only that proof's entry",
   "--trust <file>": `with --supersedes, ${revokerHelp}`,
   "--reason <text>": "why the earlier file or manifest is replaced; everyone who verifies it sees this",
-  "--force": "notarize files again even if they have a proof, have changed, or were revoked, replaced or erased",
+  "--add-page": "the files are further pages of a record whose number already has a file",
+  "--force": "register a file even if it has a proof; the record number is kept",
+  "--revive": "put a revoked or replaced file back in force, or store an erased file again; name each file",
   "--store": "also store the files on the server, encrypted; resumes interrupted uploads",
   "--record-class <name>": "record class, which sets the retention of the stored files (attestry vault classes)",
   "--purpose <text>": "why the file is stored, for its chain of custody (default: storing)",
@@ -65,8 +69,8 @@ const stdinProofName = "standard-input.proof";
 const notes: readonly string[] = [
   "Folders are searched recursively. A file is skipped if it already has a proof, or if you have revoked or " +
     "replaced its content. A file that changed since its proof is reported, and is not notarized.",
-  "--force keeps the earlier proof as FILE.proof.1, FILE.proof.2, and so on. It also notarizes a file whose proof " +
-    "differs from your options, and lets a replacement take a new record number.",
+  "Files with one record number are accepted together. A later file needs --add-page or --supersedes.",
+  "An earlier proof is kept as FILE.proof.1, FILE.proof.2, and so on.",
   "In folders, symbolic links, proof files, .git, and temporary files of systems and office programs are skipped.",
   "In a BagIt bag, the proofs go into the folder attestry-proofs, so that the bag stays valid.",
   "After an interruption, run it again. A file may then be registered twice; both entries are valid.",
@@ -105,6 +109,7 @@ export function configure(command: Command): void {
 
 async function notarize(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   checkUsage(options, paths, output.json);
+  checkDeclarations(options, paths);
   checkClaimValues(options);
   const listedFiles =
     options.list === undefined
@@ -126,8 +131,9 @@ async function notarize(output: HeldOutput, options: Options, paths: readonly st
     origin = connected.origin;
     return connected;
   });
-  const { out, subject, type: contentType, force } = options;
-  const claims = omitUndefined({ out, subject, contentType, force, replaces, isListed: options.manifest || undefined });
+  const { out, subject, type: contentType, force, revive, addPage } = options;
+  const isListed = options.manifest || undefined;
+  const claims = omitUndefined({ out, subject, contentType, force, revive, addPage, replaces, isListed });
   const notarizeOptions = { ...claims, connection, isIssuerNamed: isIdentityNamed(options) };
 
   const progress = createProgress(options.store ? "Storing" : "Notarizing", !output.json);
@@ -156,12 +162,13 @@ async function notarize(output: HeldOutput, options: Options, paths: readonly st
   const { recordClass, purpose = "storing" } = options;
   const journal = createUploadJournal(dataDir, server);
   const stopError = options.store
-    ? await storeFiles(
+    ? await notarizePages(
+        storeFiles,
         files,
         { ...notarizeOptions, connection, server, journal, purpose, ...(recordClass && { recordClass }) },
         events.fileEvents,
       )
-    : await notarizeFiles(files, notarizeOptions, events.fileEvents);
+    : await notarizePages(notarizeFiles, files, notarizeOptions, events.fileEvents);
   await manifest?.finish({
     ...notarizeOptions,
     server,
@@ -197,6 +204,7 @@ function checkUsage(options: Options, paths: readonly string[], isJson: boolean)
     failUsage("--manifest accepts one folder, and excludes --list and --supersedes.");
   if (!options.manifest && (options.supersedes === undefined) !== (options.reason === undefined))
     failUsage("--supersedes and --reason require each other.");
+  if (options.addPage && options.supersedes !== undefined) failUsage("--add-page and --supersedes exclude each other.");
   if (options.trust !== undefined && options.supersedes === undefined) failUsage("--trust requires --supersedes.");
   if ((options.all || options.only) && options.supersedes === undefined)
     failUsage("--all and --only require --supersedes.");

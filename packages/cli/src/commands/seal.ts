@@ -15,9 +15,10 @@ import { type FoundFile, walkFiles } from "../files/walk-files.ts";
 import { fileIdentity } from "../files/write-file.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
+import { checkDeclarations } from "../notarize/check-declarations.ts";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
 import type { IssuerConnection } from "../notarize/issuer-connection.ts";
-import { describeOtherContent } from "../notarize/other-content.ts";
+import { hashEach, hasOnlyThese } from "../notarize/pages.ts";
 import { createPdfAdditions } from "../notarize/pdf-additions.ts";
 import { isFatalForRun } from "../notarize/register-statements.ts";
 import {
@@ -48,7 +49,9 @@ const flags = {
   "--subject <id>": { help: "number of the record; no personal data (default: the file's hash)", parse: tidyText },
   "--print-address <url>": "print a link into this portal, and its QR code, below the first page",
   ...excludeFlag,
-  "--force": "replace existing files, but never an original",
+  "--add-page": "the PDFs are further pages of a record whose number already has a file",
+  "--force": "overwrite existing files, but never an original; the record number is kept",
+  "--revive": "put a revoked or replaced PDF back in force; name each file",
   ...serverFlag,
   "--data <dir>": "data folder with your key (default: $ATTESTRY_DATA or ~/.attestry)",
   "--json": "print one JSON object per file, each on its own line",
@@ -92,6 +95,7 @@ export function configure(command: Command): void {
 
 async function seal(output: HeldOutput, options: Options, paths: readonly string[]): Promise<ExitCode> {
   checkText("--subject", options.subject);
+  checkDeclarations(options, paths);
   const exitCodes: ExitCode[] = [];
   const fail = (file: string, error: AttestryError): void => {
     exitCodes.push(error.facts.exit);
@@ -125,12 +129,13 @@ async function seal(output: HeldOutput, options: Options, paths: readonly string
     ? { fetchLogOrigins: async () => (await connect()).logOrigins }
     : reuseWithDefaultKey(options, connect, output);
   const sealOptions = { ...options, ...reuse, server: serverUrl(options.server), connect, isIssuerExplicit, additions };
+  const sealPage = createPageSealer(files, sealOptions, connect);
   for (const file of trackProgress("Sealing", files, output)) {
     try {
       const out = outputPathOf(file);
       if (options.force && isOtherOriginal(out, file.path)) throw replacesInputError(file.path, out);
       const overwritten = options.force && existsSync(out) ? readSealedPdf(out)?.original : undefined;
-      const result = await sealFile(file.path, out, sealOptions);
+      const result = await sealPage(file.path, out);
       printResult(file.path, result, output);
       if (overwritten !== undefined && !equalBytes(sha256(overwritten), result.digest))
         output.note(sanitize(`! ${out} held another sealed version. Overwriting a file does not revoke that version.`));
@@ -143,6 +148,26 @@ async function seal(output: HeldOutput, options: Options, paths: readonly string
     }
   }
   return Math.max(0, ...new Set(exitCodes)) as ExitCode;
+}
+
+/** PDFs that are sealed together may share a record number, by the rule of `notarizePages`. */
+function createPageSealer(
+  files: readonly FoundFile[],
+  options: SealFileOptions,
+  connect: () => Promise<IssuerConnection>,
+): (path: string, out: string) => Promise<SealResult> {
+  const { subject } = options;
+  let isOwnNumber: boolean | undefined;
+  return async (path, out) => {
+    try {
+      return await sealFile(path, out, { ...options, addPage: options.addPage || isOwnNumber });
+    } catch (error) {
+      if (subject === undefined || !hasCode("POLICY_NUMBER_TAKEN")(error)) throw error;
+      isOwnNumber ??= await hasOnlyThese(await connect(), subject, hashEach(files));
+      if (!isOwnNumber) throw error;
+      return sealFile(path, out, { ...options, addPage: true });
+    }
+  };
 }
 
 /** Putting somebody else's proof into its PDF needs neither a key nor a notary, so neither is demanded for it. */
@@ -197,16 +222,15 @@ function openConnection(options: Options, output: Output): Promise<IssuerConnect
 
 function printResult(
   file: string,
-  { status, out, digest, index, hasAddress, obstacle: addressObstacle, otherContent }: SealResult,
+  { status, out, digest, index, hasAddress, obstacle: addressObstacle }: SealResult,
   output: Output,
 ): void {
-  output.printJson({ file, status, out, hash: encodeHex(digest), index, hasAddress, otherContent });
+  output.printJson({ file, status, out, hash: encodeHex(digest), index, hasAddress });
   if (status === "sealed")
     output.line(`${output.style("green", "✓")} ${sanitize(`${file} → ${out}`)} (entry ${index})`);
   else output.line(sanitize(`  ${file} is sealed already${out === file ? "" : `, as ${out}`}`));
   if (addressObstacle !== undefined)
     output.line(`  The URL was not printed: a changed page would ${obstacleEffects[addressObstacle]}.`);
-  if (otherContent !== undefined) output.note(`! ${sanitize(describeOtherContent(file, otherContent))}`);
 }
 
 const obstacleEffects: Readonly<Record<NonNullable<SealResult["obstacle"]>, string>> = {

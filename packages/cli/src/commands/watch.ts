@@ -9,7 +9,7 @@ import { type CommandContext, createInterruptSignal, type ExitCode, setAction } 
 import { withFileErrors } from "../file-errors.ts";
 import { excludeFlag } from "../files/exclude.ts";
 import { reportUnmatchedExcludes } from "../files/unmatched-excludes.ts";
-import { addExamplesHelp } from "../help.ts";
+import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { askLogOriginsOnce } from "../notarize/ask-log-origins.ts";
 import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { listLogOrigins } from "../notarize/proof-status.ts";
@@ -28,7 +28,8 @@ const flags = {
   "--out <dir>": "write the proofs into this folder instead, laid out like the files",
   ...excludeFlag,
   "--settle <seconds>": { help: "how long a file must be unchanged before it is notarized", defaultValue: "2" },
-  "--once": "stop when every present file has its proof",
+  "--replace-changed": "let a changed file replace its earlier version; the record number is kept",
+  "--once": "stop when every present file has its result",
   "--json": "print one JSON object per file, each on its own line",
 };
 
@@ -39,9 +40,8 @@ export function configure(command: Command): void {
     .description(
       "Notarizes each new file in a folder once, also across restarts. A file is notarized when nothing has written to it " +
         "for a few seconds. If the server cannot be reached, the command keeps trying. Ctrl-C stops after the current batch.\n\n" +
-        "A changed file is notarized again, with a warning: its earlier version stays in force until you replace or revoke " +
-        "it, and that version's proof is kept as FILE.proof.1. Content that you have revoked or replaced is skipped, " +
-        "as are unfinished downloads (.crdownload) and names that begin with a dot.",
+        "A file that no longer matches its proof is reported and is not notarized, and the exit code is then 1. " +
+        "Empty files, unfinished downloads and copies, and names that begin with a dot are skipped.",
     )
     .argument("<folder>", "the folder, including its subfolders");
   addOptions(command, flags);
@@ -50,12 +50,22 @@ export function configure(command: Command): void {
     "attestry watch /srv/scans": "every new scan gets its proof within seconds",
     "attestry watch footage --out proofs --once": "for scheduled runs: the files that are new since the last one",
   });
+  addNotesHelp(command, [
+    "Each start reads every file, to compare it with its proof.",
+    "If a scanner pauses between sheets, set --settle to more than its longest pause.",
+  ]);
   setAction(command, watch);
 }
 
 async function watch(context: CommandContext, options: Options, folder: string): Promise<ExitCode> {
   const { output } = context;
   checkFolder(folder);
+  if (options.replaceChanged && options.out !== undefined) {
+    const message =
+      "--replace-changed excludes --out, because a proof there may belong to another folder's file of the same name. " +
+      "Keep the proofs beside the files, or replace each reported file with attestry notarize --supersedes.";
+    throw new AttestryError("USAGE", message);
+  }
   await reportUnmatchedExcludes([folder], options.exclude, output);
   const quietMs = parseWholeNumber(options.settle, "--settle", 1, 3600) * 1000;
   const server = serverUrl(options.server);
@@ -70,7 +80,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
     return { notary, identity, logOrigins: listLogOrigins(status) };
   };
   const summary = createRunSummary(output, createProgress("", false), () => target, {
-    maxLines: Number.POSITIVE_INFINITY,
+    isLive: true,
   });
   output.note(`Watching ${sanitize(folder)}. ${options.once ? "" : "Ctrl-C stops."}`);
   const { out, exclude } = options;
@@ -79,6 +89,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
       folder,
       quietMs,
       exclude,
+      replacesChanged: options.replaceChanged === true,
       stopWhenDone: options.once === true,
       refusesOtherNotaries: isIdentityNamed(options),
       connect,

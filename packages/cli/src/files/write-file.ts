@@ -7,17 +7,18 @@ import { fileError, withFileErrors } from "../file-errors.ts";
 
 /**
  * Writes a file, replacing one of that name, and creates its folders.
- * @param options `durable`: synced to the disk when it returns; `mode` as for open
+ * @param options `durable`: synced to the disk when it returns; `mode` as for open; `exclusive`: fail if the file exists
  * @throws UNAVAILABLE_STORAGE when the disk is full, USAGE_FILE otherwise; then the existing file is unchanged
  */
 export function writeFileAtomic(
   path: string,
   data: Uint8Array | readonly Uint8Array[],
-  options: { durable?: boolean; mode?: number } = {},
+  options: { durable?: boolean; mode?: number; exclusive?: boolean } = {},
 ): void {
   try {
     writeAtomicallySync(path, data instanceof Uint8Array ? data : (write) => data.forEach(write), {
       mode: options.mode,
+      exclusive: options.exclusive ?? false,
       folderMode: 0o777,
       sync: options.durable ? "content" : undefined,
     });

@@ -105,4 +105,6 @@ export const signingOptionKinds = {
   chain: "string",
   out: "string",
   force: "boolean",
+  revive: "boolean",
+  addPage: "boolean",
 } as const;

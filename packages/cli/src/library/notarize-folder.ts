@@ -6,6 +6,7 @@ import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
 import type { FileOutcome } from "../notarize/file-outcome.ts";
 import { notarizeFiles } from "../notarize/notarize-files.ts";
 import { checkManifestFolder, startManifest } from "../notarize/notarize-manifest.ts";
+import { notarizePages } from "../notarize/pages.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { checkText, dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
@@ -16,7 +17,7 @@ import type { NotarizedFolder, NotarizeFolderOptions } from "./types.ts";
 export async function notarizeFolder(folder: string, options: NotarizeFolderOptions): Promise<NotarizedFolder> {
   const key = requireKey(options);
   checkArguments(folder, options);
-  const { out, force, chain, reason, exclude } = options;
+  const { out, force, addPage, chain, reason, exclude } = options;
   const [subject, issuer] = [options.subject, options.issuer].map((text) => text && tidyText(text));
   checkClaimValues({ subject, reason });
   checkText("--issuer", issuer);
@@ -27,7 +28,7 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
     resolveIdentity(key, { issuer, chain }, notary),
   );
   const notarizeOptions = {
-    ...omitUndefined({ subject, out, force }),
+    ...omitUndefined({ subject, out, force, addPage }),
     connection: Promise.resolve(connection),
     isIssuerNamed: true,
     isListed: true,
@@ -43,7 +44,7 @@ export async function notarizeFolder(folder: string, options: NotarizeFolderOpti
       if (basename(file.path) === manifestName) manifestRun.addManifest(file);
       else yield file;
   }
-  await notarizeFiles(walkDocuments(), notarizeOptions, manifestRun.fileEvents);
+  await notarizePages(notarizeFiles, walkDocuments(), notarizeOptions, manifestRun.fileEvents);
   await manifestRun.finish({ ...notarizeOptions, server, data, reason, exclude });
   if (problems[0] !== undefined) throw problems[0];
 

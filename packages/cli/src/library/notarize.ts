@@ -10,7 +10,7 @@ import type { FileOutcome } from "../notarize/file-outcome.ts";
 import { type NotarizeEvents, notarizeFiles } from "../notarize/notarize-files.ts";
 import { existingProofError, readProofStatus } from "../notarize/proof-status.ts";
 import { notarizeOneFile } from "../notarize/register-file.ts";
-import { proofPathFor } from "../notarize/sign-file.ts";
+import { planProof, proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
@@ -35,24 +35,26 @@ export async function notarize(
 ): Promise<Notarized | NotarizedBytes> {
   const key = chooseKey(options);
   checkArguments(file, options);
-  const { type: contentType, supersedes, force } = options;
+  const { type: contentType, supersedes, revive, addPage } = options;
   const subject = options.subject && tidyText(options.subject);
   checkClaimValues({ subject, type: contentType, reason: supersedes?.reason });
   if (typeof file === "string")
     return key === undefined ? notarizeWithToken(file, { ...options, subject }) : notarizeWithKey(file, key, options);
 
   const digest = sha256(file);
-  const claims = omitUndefined({ subject, contentType, force, replaces: readReplacedFile(options) });
+  const claims = omitUndefined({ subject, contentType, revive, addPage, replaces: readReplacedFile(options) });
   return toNotarizedBytes(digest, await registerDigest(digest, claims, options));
 }
 
 async function notarizeWithToken(path: string, options: NotarizeOptions): Promise<Notarized> {
-  const { subject, type, out, force, supersedes } = options;
+  const { subject, type, out, force, revive, addPage, supersedes } = options;
   const file = { path, relativePath: basename(path) };
   const { digest } = await hashFile(path);
   const proofPath = proofPathFor(file, out);
   const claims = omitUndefined({ subject, contentType: type });
-  const localStatus = force || supersedes ? "open" : readProofStatus(proofPath, digest, claims);
+  const { status: localStatus, ...planned } = supersedes
+    ? { status: "open" as const }
+    : planProof(file, digest, omitUndefined({ out, force, revive }), claims);
   // The notary is asked only about a proof that fits otherwise.
   const logOrigins = localStatus === "proven" ? await fetchLogOrigins(options) : undefined;
   const requestedClaims = { ...claims, ...(logOrigins && { logOrigins }) };
@@ -60,14 +62,21 @@ async function notarizeWithToken(path: string, options: NotarizeOptions): Promis
   if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
   if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
 
-  const runOptions = omitUndefined({ ...claims, out, force, replaces: readReplacedFile(options) });
+  const runOptions = omitUndefined({
+    ...claims,
+    ...planned,
+    out,
+    revive,
+    addPage,
+    replaces: readReplacedFile(options),
+  });
   const register = (_: Uint8Array, fileClaims: object) =>
     registerDigest(digest, { ...runOptions, ...fileClaims }, options);
   return toNotarized(await notarizeOneFile(file, runOptions, register, digest));
 }
 
 async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptions): Promise<Notarized> {
-  const { type, out, force, store, recordClass, purpose = "storing", supersedes, chain } = options;
+  const { type, out, force, revive, addPage, store, recordClass, purpose = "storing", supersedes, chain } = options;
   const [subject, issuer] = [options.subject, options.issuer].map((text) => text && tidyText(text));
   const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
   checkClaimValues(claims);
@@ -83,7 +92,7 @@ async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptio
     resolveIdentity(key, { issuer, chain }, notary),
   );
   const notarizeOptions = {
-    ...omitUndefined({ subject, contentType: type, out, force, replaces, recordClass }),
+    ...omitUndefined({ subject, contentType: type, out, force, revive, addPage, replaces, recordClass }),
     connection: Promise.resolve(connection),
     isIssuerNamed: true,
   };
@@ -108,7 +117,6 @@ export function toNotarized(outcome: FileOutcome): Notarized {
   return {
     ...result,
     index: outcome.index,
-    ...omitUndefined({ otherContent: outcome.otherContent }),
     ...listStillInForce(outcome),
   };
 }

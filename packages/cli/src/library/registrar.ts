@@ -15,20 +15,19 @@ import {
 import { collectEntries, createNotaryClient, maxLookedUp } from "@attestry/core/client";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
-import { type EndingRequest, entrySourceOf, parseScope, planEnding } from "@attestry/core/internal/versions";
+import { entrySourceOf, parseScope, planEnding } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
-import { checkStillCurrent, type FileEnding } from "../notarize/end-entries.ts";
+import { checkStillCurrent, type FileEnding, type FileReplacement } from "../notarize/end-entries.ts";
 import type { RegistrationNotes } from "../notarize/file-outcome.ts";
 import type { IssuerConnection } from "../notarize/issuer-connection.ts";
-import { createOtherContentFinder } from "../notarize/other-content.ts";
 import { readEarlierFile } from "../notarize/read-earlier-file.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";
 import { computeRetryDelayMs, type RegisteredFile, retryWhileUnavailable } from "../notarize/register-statements.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
-import { omitUndefined, requireKey } from "./arguments.ts";
+import { requireKey } from "./arguments.ts";
 import type { NotarizedBytes, NotarizeOptions, Revoked } from "./types.ts";
 
 type SignerOptions = Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain">;
@@ -75,7 +74,7 @@ export async function registerDigest(
   options: SignerOptions,
 ): Promise<FileRegistration> {
   const key = chooseKey(options);
-  const { subject, contentType: type, original, replaces } = claims;
+  const { subject, contentType: type, replaces } = claims;
   if (key !== undefined)
     return registerFile(
       await connectWithKey(key, { subject, type, reason: replaces?.reason }, options),
@@ -87,19 +86,15 @@ export async function registerDigest(
   const { statement } = parseProofFile(registration.proof);
   if (!equalBytes(statement.digest, digest))
     throw new AttestryError("VERIFY_DIGEST", "The server's proof is of other content.");
-
-  const findOtherContent = createOtherContentFinder(chooseServer(options), statement.issuer, registration.index);
-  const [otherContent] = await findOtherContent([{ subject, digest, original }]);
-  return { ...registration, otherContent };
+  return registration;
 }
 
 export function toNotarizedBytes(digest: Uint8Array, registration: FileRegistration): NotarizedBytes {
-  const { proof, index, otherContent } = registration;
+  const { proof, index } = registration;
   return {
     proof,
     hash: encodeHex(digest),
     index,
-    ...omitUndefined({ otherContent }),
     ...listStillInForce(registration),
   };
 }
@@ -113,16 +108,16 @@ async function registerWithToken(
   claims: FileClaims,
   options: SignerOptions,
 ): Promise<RegisteredFile> {
-  const { subject, contentType, force, original, replaces } = claims;
+  const { subject, contentType, revive, addPage, original, replaces } = claims;
   if (replaces !== undefined) {
     const earlierSubject = replaces.proof.statement.subject;
     if ((subject ?? earlierSubject) !== earlierSubject)
       throw new AttestryError("USAGE", `With a token, a replacement keeps its record number, ${earlierSubject}.`);
-    return endWithToken(replaces, { digest, contentType, force }, options);
+    return endWithToken(replaces, { digest, contentType, revive }, options);
   }
 
   const file = { sha256: encodeHex(digest), contentType, subject, original: original && encodeHex(original) };
-  return postWithToken("/v1/notarize", { ...file, force }, options);
+  return postWithToken("/v1/notarize", { ...file, revive, addPage }, options);
 }
 
 /**
@@ -131,7 +126,7 @@ async function registerWithToken(
  */
 export async function endWithToken(
   ending: FileEnding,
-  replacement: EndingRequest["replacement"],
+  replacement: FileReplacement | undefined,
   options: SignerOptions,
 ): Promise<FileRegistration> {
   const { reason, scope } = ending;
@@ -143,7 +138,7 @@ export async function endWithToken(
   const file = replacement && { sha256: encodeHex(replacement.digest), contentType: replacement.contentType };
   const members = { ...file, reason, ...(scope && { [scope]: true }) };
   const end = (entry: number): Promise<RegisteredFile> =>
-    postWithToken(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry, force: replacement?.force }, options);
+    postWithToken(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry, revive: replacement?.revive }, options);
 
   const result = await end(await findEntryIndex(plan.target.statement, options));
   for (const { index } of plan.others) await end(index);

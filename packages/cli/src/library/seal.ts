@@ -39,14 +39,16 @@ export async function seal(file: string | Uint8Array, options: SealOptions): Pro
     subject,
     isIssuerExplicit: key !== undefined,
     force: options.force,
+    revive: options.revive,
+    addPage: options.addPage,
     additions,
   };
-  const { status, out, digest, index, hasAddress, otherContent } = await sealFile(
+  const { status, out, digest, index, hasAddress } = await sealFile(
     file,
     options.out ?? sealedPathOf(file),
     sealOptions,
   );
-  return { status, out, hash: encodeHex(digest), ...omitUndefined({ index, hasAddress, otherContent }) };
+  return { status, out, hash: encodeHex(digest), ...omitUndefined({ index, hasAddress }) };
 }
 
 async function sealBytes(
@@ -61,7 +63,8 @@ async function sealBytes(
   const { pdf, subject } = added ?? { pdf: original, subject: options.subject };
   checkSealable(pdf);
   const digest = sha256(pdf);
-  const claims = omitUndefined({ subject, contentType, original: added && sha256(original) });
+  const { revive, addPage } = options;
+  const claims = omitUndefined({ subject, contentType, revive, addPage, original: added && sha256(original) });
   const result = toNotarizedBytes(digest, await registerDigest(digest, claims, options));
   return { ...result, pdf: sealPdf(pdf, result.proof), ...omitUndefined({ hasAddress: added?.hasAddress }) };
 }

@@ -44,8 +44,12 @@ export interface NotarizeOptions extends NotaryOptions {
   readonly supersedes?:
     | ({ readonly proof: string | Uint8Array } & Pick<RevokeOptions, "reason" | "all" | "only" | "trust">)
     | undefined;
-  /** Notarizes a file again even if it has a proof, has changed, or was revoked, replaced or erased. The earlier proof is kept. */
+  /** Declares the file as a further page of a record whose number already has a file. */
+  readonly addPage?: boolean | undefined;
+  /** Registers a file even if it has a proof. The earlier proof is kept, and so is the record number. */
   readonly force?: boolean | undefined;
+  /** Puts a revoked or replaced file back in force, or stores an erased file again. */
+  readonly revive?: boolean | undefined;
   /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
   readonly store?: boolean | undefined;
   /** With `store`: the class that sets the retention. */
@@ -71,26 +75,14 @@ export interface Notarized extends Pick<Revoked, "stillInForce"> {
   readonly index?: number;
   /** With `store`: its id in the vault. */
   readonly object?: string;
-  /** A warning: its record number already has other content. The file was registered all the same. */
-  readonly otherContent?: OtherContent;
 }
 
 /** Bytes that have a proof. */
-export interface NotarizedBytes extends Pick<Notarized, "hash" | "otherContent" | "stillInForce"> {
+export interface NotarizedBytes extends Pick<Notarized, "hash" | "stillInForce"> {
   /** The proof file. Keep it. */
   readonly proof: Uint8Array;
   /** Its entry in the log. */
   readonly index: number;
-}
-
-/** Earlier entries that are in force under a file's record number, with another hash. */
-export interface OtherContent {
-  /** `other_issuer`: none of them is yours, so it may be another office's numbering. `unchecked`: the notary did not say. */
-  readonly status: "same_issuer" | "other_issuer" | "unchecked";
-  /** The record number. */
-  readonly subject: string;
-  /** Up to three, your own first. */
-  readonly entries: readonly { readonly index: number; readonly hash: string; readonly issuer: string }[];
 }
 
 /** Who revokes a file, and why. */
@@ -115,7 +107,7 @@ export interface Revoked {
 
 /** Who signs a folder's files and its manifest. `out` is a folder that is laid out like the files. */
 export interface NotarizeFolderOptions
-  extends Pick<NotarizeOptions, "server" | "data" | "subject" | "issuer" | "chain" | "out" | "force"> {
+  extends Pick<NotarizeOptions, "server" | "data" | "subject" | "issuer" | "chain" | "out" | "force" | "addPage"> {
   /** From `loadKey`, or your own `Signer`. */
   readonly key: Signer;
   /** Why the earlier manifest is replaced; needed unless files were only added. It is public. */
@@ -136,7 +128,10 @@ export interface NotarizedFolder {
 
 /** Who seals a PDF, and what is added to it. */
 export interface SealOptions
-  extends Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain"> {
+  extends Pick<
+    NotarizeOptions,
+    "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain" | "addPage" | "revive"
+  > {
   /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
   readonly out?: string | undefined;
   /** Replaces another file at that path, but never the original. */
@@ -165,8 +160,6 @@ export interface Sealed {
   readonly index?: number;
   /** With `printAddress`: false if the address was not printed, because the PDF was already signed. */
   readonly hasAddress?: boolean;
-  /** A warning: its record number already has other content. */
-  readonly otherContent?: OtherContent;
 }
 
 /** A PDF's bytes that carry their proof. */

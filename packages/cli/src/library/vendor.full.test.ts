@@ -28,9 +28,9 @@ for (const [name, options] of Object.entries(signers)) {
     assert.equal((await verifyFile(first, { ...user, proof })).standing.state, "in_force");
     assert.equal((await verifyFile(second, { ...user, proof })).verdict, "altered");
     const replacement = await notarize(second, { ...claims, supersedes: { proof, reason } });
-    assert.equal(replacement.otherContent, undefined);
     assert.equal((await verifyFile(first, user)).verdict, "superseded");
-    assert.equal((await notarize(third, claims)).otherContent?.entries[0]?.index, replacement.index);
+    await assert.rejects(notarize(third, claims), { code: "POLICY_NUMBER_TAKEN" });
+    await notarize(third, { ...claims, addPage: true });
     await revoke(replacement.proof, { ...options, reason });
     assert.equal((await verifyFile(second, { ...user, proof: replacement.proof })).verdict, "revoked");
   });
@@ -40,7 +40,7 @@ for (const [name, options] of Object.entries(signers)) {
     const claims = { ...options, subject: `${name}-twice` };
     const [first, second] = [await notarize(bytes, claims), await notarize(bytes, claims)];
     const supersedes = { proof: second.proof, reason };
-    assert.equal((await notarize(Buffer.from(`${name}, new`), { ...claims, supersedes })).otherContent, undefined);
+    await notarize(Buffer.from(`${name}, new`), { ...claims, supersedes });
     const results = [first, second].map(({ proof }) => verifyFile(bytes, { ...user, proof }));
     assert.deepEqual(
       (await Promise.all(results)).map(({ verdict }) => verdict),
@@ -119,7 +119,7 @@ test("a proof from a trial's notary does not count as registered at another one"
   writeFileSync(join(folder, "scan.txt"), "scan");
   const watchAt = ({ url }: { url: string }, ...args: string[]) =>
     run(["watch", folder, "--once", "--settle", "1", "--server", url, "--data", notary.data, ...args], { home });
-  assert.equal((await watchAt(trial)).code, 0); // signs a second after the file's last change, as with most files
+  assert.equal((await watchAt(trial)).code, 0);
   assert.match((await watchAt(notary)).stderr, /another server/);
   await run(["key", "new", "--data", join(home, "new")], { home, env: { ATTESTRY_PASSPHRASE: passphrase } });
   writeFileSync(join(home, "passphrase"), passphrase);

@@ -12,7 +12,6 @@ import type { TokenOptions } from "../settings/administrator-token.ts";
 import { checkFormat, checkText } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import type { Identity } from "../settings/identity.ts";
-import { createOtherContentFinder } from "./other-content.ts";
 import { listLogOrigins } from "./proof-status.ts";
 import type { VaultConnection } from "./store-files.ts";
 
@@ -48,14 +47,12 @@ export async function connectIssuer(
   const vault = createVaultClient({ url: server, ...tokenOptions, timeout: vaultTimeoutMs });
   if (claims.recordClass !== undefined) await checkRecordClass(vault, claims.recordClass);
   const checkpoint = await notary.newestCheckpoint();
-  const findOtherContent = createOtherContentFinder(server, identity.issuer, checkpoint?.size ?? 0);
   return {
     notary,
     identity,
     ...(checkpoint && { quotedCheckpoint: checkpoint }),
     vault,
     readLog: async () => log,
-    findOtherContent,
     logOrigins: listLogOrigins(status),
     origin: status.origin,
   };

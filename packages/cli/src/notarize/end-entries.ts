@@ -19,6 +19,9 @@ export interface FileEnding extends EarlierFile, Pick<EndingRequest, "reason" | 
   readonly trust?: string | undefined;
 }
 
+/** The new version. `revive`: it may be content that was revoked or replaced. */
+export type FileReplacement = NonNullable<EndingRequest["replacement"]> & { readonly revive?: boolean | undefined };
+
 /** An entry as the output names it. Hashes are hexadecimal. */
 export interface NamedEntry {
   /** Undefined if the proof has no receipt. */
@@ -42,13 +45,14 @@ export interface EndingResult extends RegisteredFile {
 export async function endEntries(
   connection: IssuerConnection,
   ending: FileEnding,
-  replacement?: EndingRequest["replacement"],
+  replacement?: FileReplacement,
 ): Promise<EndingResult> {
   const plan = await planFileEnding(connection, ending, replacement);
 
   const earlierResult = await fetchEarlierResult(connection, plan);
   const statements = await Promise.all(plan.claims.map((claims) => signDigest(claims.digest, connection, claims)));
-  const results = statements.length === 0 ? [] : await registerFiles(connection, statements, replacement?.force);
+  const results =
+    statements.length === 0 ? [] : await registerFiles(connection, statements, { revive: replacement?.revive });
   const registered = results.map((result) => {
     if ("error" in result) throw result.error;
     return result;

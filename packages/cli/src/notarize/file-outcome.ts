@@ -5,7 +5,6 @@ import { asAttestryError } from "../file-errors.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
 import type { EndingResult } from "./end-entries.ts";
-import type { OtherContent } from "./other-content.ts";
 import { existingProofError, type RequestedClaims, readProofStatus } from "./proof-status.ts";
 import { newProofPathFor } from "./sign-file.ts";
 
@@ -13,7 +12,7 @@ import { newProofPathFor } from "./sign-file.ts";
 export type FileOutcome =
   /**
    * The file's proof was written. An earlier proof of that name was saved as `kept` unless it was empty. `wasDamaged`:
-   * the earlier proof was not a valid proof file. `hasChanged`: a watched file changed, and nothing ended its old version.
+   * the earlier proof was not a valid proof file.
    */
   | ({
       status: "notarized";
@@ -22,7 +21,6 @@ export type FileOutcome =
       index: number;
       kept?: string;
       wasDamaged?: true;
-      hasChanged?: true;
       object?: string;
     } & RegistrationNotes)
   /** The file already had a proof of this content. `object`: its id in the vault. */
@@ -38,24 +36,22 @@ export type FileOutcome =
 
 /** What a user must know about a registration, besides its proof. */
 export interface RegistrationNotes {
-  /** Set if `force` has put withdrawn content back in force, or stored erased content again. */
+  /** Set if `revive` has put withdrawn content back in force, or stored erased content again. */
   readonly wasWithdrawn?: boolean | undefined;
   readonly wasErased?: boolean | undefined;
   readonly ended?: EndingResult["ended"] | undefined;
   readonly stillInForce?: EndingResult["stillInForce"] | undefined;
-  readonly otherContent?: OtherContent | undefined;
 }
 
 export function withNotes(outcome: FileOutcome, notes: RegistrationNotes): FileOutcome {
   if (outcome.status !== "notarized") return outcome;
-  const { wasWithdrawn, wasErased, ended, stillInForce, otherContent } = notes;
+  const { wasWithdrawn, wasErased, ended, stillInForce } = notes;
   return {
     ...outcome,
     ...(wasWithdrawn && { wasWithdrawn }),
     ...(wasErased && { wasErased }),
     ...(ended?.length && { ended }),
     ...(stillInForce?.length && { stillInForce }),
-    ...(otherContent && { otherContent }),
   };
 }
 
@@ -75,23 +71,28 @@ export function toRefusedOutcome(
   return { status, proofPath, error: existingProofError(status, file, proofPath, claims) };
 }
 
-/** Writes the proof. An earlier proof at that path is first saved under a numbered name. */
+/**
+ * Writes the proof. An earlier proof at that path is first saved under a numbered name.
+ * @param keepsOtherProof refuse instead if that proof is of other content, as when another run has just written it
+ */
 export function writeProof(
   file: FoundFile,
   out: string | undefined,
   digest: Uint8Array,
   { index, proof }: { readonly index: number; readonly proof: Uint8Array },
-  warnsOfChange = false,
+  { keepsOtherProof = false } = {},
 ): Extract<FileOutcome, { status: "notarized" | "failed" }> {
   const proofPath = newProofPathFor(file, out);
   try {
     const earlierStatus = existsSync(proofPath) ? readProofStatus(proofPath, digest, {}) : undefined;
-    const backupPath = saveCopy(proofPath);
-    writeFileAtomic(proofPath, proof);
+    if (earlierStatus === "changed" && keepsOtherProof) throw existingProofError("changed", file, proofPath, {});
+
+    const backupPath = earlierStatus && saveCopy(proofPath);
+    // Only in a folder of proofs can two different files race for one name.
+    writeFileAtomic(proofPath, proof, { exclusive: earlierStatus === undefined && out !== undefined });
     const earlierProofInfo = {
       ...(backupPath === undefined ? {} : { kept: backupPath }),
       ...(earlierStatus === "open" && { wasDamaged: true as const }),
-      ...(earlierStatus === "changed" && warnsOfChange && { hasChanged: true as const }),
     };
     return { status: "notarized", proofPath, digest, index, ...earlierProofInfo };
   } catch (error) {

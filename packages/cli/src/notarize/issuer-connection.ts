@@ -1,10 +1,7 @@
 /** What a run needs to sign and register files: the server and the issuer. */
 import type { NotaryClient } from "@attestry/core/client";
-import type { OtherContentFinder } from "./other-content.ts";
 import type { StatementContext } from "./sign-file.ts";
 
 export interface IssuerConnection extends StatementContext {
   readonly notary: NotaryClient;
-  /** Absent where files have no record numbers of the user's. */
-  readonly findOtherContent?: OtherContentFinder;
 }

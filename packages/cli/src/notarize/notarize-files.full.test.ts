@@ -90,7 +90,7 @@ describe("notarize", () => {
     assert.equal(code, 1);
     assert.match(
       stderr,
-      /✗ 7\.txt changed since its proof \(7\.txt\.proof\), and was not notarized again\. .*--force.*--supersedes.*\n$/,
+      /✗ 7\.txt changed since its proof \(7\.txt\.proof\), and was not notarized again\. .*--supersedes.*\n$/,
     );
     assert.match(stdout, /\n1 file notarized at .*; 39 files had a proof already; 1 file changed since its proof\.\n$/);
     assert.deepEqual(readFileSync(join(at.home, "7.txt.proof")), earlier);
@@ -107,21 +107,23 @@ describe("notarize", () => {
     await run(["key", "new", "--no-passphrase", "--out", "other.pem"], at);
     await run(["issuer", "add", "--key", "other.pem", ...notaryArgs], at);
     const asked = [
-      [["--subject", "17"], /with the record number 16\./],
-      [["--type", "text/csv"], /with the type text\/plain\./],
+      [["--subject", "17"], /with the record number 16\. If that number is wrong/],
+      [["--subject", "17", "--force"], /with the record number 16\./],
+      [["--type", "text/csv"], /with the type text\/plain\. Add --force/],
       [["--key", "other.pem"], /with the issuer /],
       [["--issuer", "https://clerk.example.gov"], /with the issuer /],
       [["--store", "--subject", "17"], /with the record number 16\./],
     ] as const;
     for (const [options, why] of asked) {
       const { code, stderr } = await run(["notarize", "a.txt", ...options, ...notaryArgs], at);
-      assert.deepEqual([code, why.test(stderr), /Add --force/.test(stderr)], [2, true, true], stderr);
+      assert.deepEqual([code, why.test(stderr)], [2, true], stderr);
     }
     assert.equal(await entriesOf("a.txt", at), 1);
     const same = await runJson(["notarize", "a.txt", "--subject", "16", "--type", "text/plain", ...notaryArgs], at);
     assert.deepEqual([same.code, same.values[0].status], [0, "already"]);
-    assert.equal((await run(["notarize", "a.txt", "--subject", "17", "--force", ...notaryArgs], at)).code, 0);
-    assert.equal((await runJson(["inspect", "a.txt"], at)).values[0].statement.subject, "17");
+    assert.equal((await run(["notarize", "a.txt", "--type", "text/csv", "--force", ...notaryArgs], at)).code, 0);
+    const { statement } = (await runJson(["inspect", "a.txt"], at)).values[0];
+    assert.deepEqual([statement.subject, statement.contentType], ["16", "text/csv"]);
   });
 
   test("a proof of other content is kept, never overwritten", async () => {

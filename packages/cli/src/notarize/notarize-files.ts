@@ -34,6 +34,8 @@ export interface NotarizeFilesOptions extends StatementOptions {
 export interface NotarizeEvents {
   /** Called with the number of newly read bytes. */
   onBytes(count: number): void;
+  /** Called before a signed file is registered. If it throws, the file fails with that error. */
+  onSigned?(file: FoundFile): void;
   onOutcome(file: FoundFile, outcome: FileOutcome): void;
 }
 
@@ -91,10 +93,16 @@ async function runPipeline(
     events.onOutcome(file, outcome);
   };
   const writableFolders = new Set<string>();
-  const canWriteProof = ({ file }: SignedFile): boolean => {
-    const error = findProofPathProblem(newProofPathFor(file, options.out), writableFolders);
-    if (error !== undefined) reportOutcome(file, { status: "failed", error });
-    return error === undefined;
+  const mayRegister = ({ file }: SignedFile): boolean => {
+    try {
+      events.onSigned?.(file);
+      const problem = findProofPathProblem(newProofPathFor(file, options.out), writableFolders);
+      if (problem !== undefined) throw problem;
+      return true;
+    } catch (error) {
+      reportOutcome(file, { status: "failed", error: asAttestryError(error) });
+      return false;
+    }
   };
   const batcher = createBatcher(options, reportOutcome);
   for await (const outcomes of hashFiles(
@@ -103,7 +111,7 @@ async function runPipeline(
     loadSigningContext(options),
   )) {
     const signedFiles = await Promise.all(outcomes.map((outcome) => signHashedFile(outcome, options, reportOutcome)));
-    await batcher.add(signedFiles.filter((signedFile) => signedFile !== undefined).filter(canWriteProof));
+    await batcher.add(signedFiles.filter((signedFile) => signedFile !== undefined).filter(mayRegister));
     if (batcher.stopError() !== undefined) break;
   }
   await batcher.finish();
@@ -182,15 +190,12 @@ function createBatcher(options: NotarizeFilesOptions, reportOutcome: ReportOutco
     try {
       const statements = batch.map(({ statement }) => statement);
       const connection = await options.connection;
-      const results = await registerFiles(connection, statements, options.force);
-      const otherContents = await connection.findOtherContent?.(
-        batch.map(({ file, digest }) => ({ subject: file.subject ?? options.subject, digest })),
-      );
+      const results = await registerFiles(connection, statements, options);
       for (const [position, result] of results.entries()) {
         const { file, digest } = batch[position] as SignedFile;
         if (!("error" in result)) {
-          const outcome = writeProof(file, options.out, digest, result, options.renewChanged);
-          reportOutcome(file, withNotes(outcome, { ...result, otherContent: otherContents?.[position] }));
+          const outcome = writeProof(file, options.out, digest, result, { keepsOtherProof: !options.force });
+          reportOutcome(file, withNotes(outcome, result));
         } else if (isFatalForRun(result.error)) stopError ??= result.error;
         else reportOutcome(file, toFailedOutcome(result.error, digest));
       }

@@ -7,12 +7,12 @@ import type { NotaryStatus } from "@attestry/core/client";
 import {
   AttestryError,
   decodeSavedProof,
-  defaultSubject,
   equalBytes,
   keyThumbprint,
   type ProofFile,
   type PublicKey,
   parseProofFile,
+  recordNumberOf,
   type Statement,
 } from "@attestry/core/signing";
 import { quotePath } from "../terminal/output.ts";
@@ -60,7 +60,13 @@ export function readProofStatus(proofPath: string, digest: Uint8Array, claims: R
   return describeDifferences(proof, claims).length === 0 ? "proven" : "differs";
 }
 
-/** The error that says why a file is not registered again, and how to register it anyway. */
+/** The record number in the proof; undefined if it has none, or if there is no proof. */
+export function readRecordNumber(proofPath: string): string | undefined {
+  const proof = readProofAt(proofPath);
+  return proof && recordNumberOf(proof.statement);
+}
+
+/** The error that says why a file is not registered again, and what to do instead. */
 export function existingProofError(
   status: "differs" | "changed",
   file: { readonly path: string },
@@ -68,21 +74,24 @@ export function existingProofError(
   claims: RequestedClaims,
 ): AttestryError {
   const data = { path: file.path, proof: proofPath };
-  const path = quotePath(file.path);
-  if (status === "changed" && resolve(dirname(proofPath)) !== resolve(dirname(file.path))) {
-    const reason = "it changed since, or the proof belongs to a file of the same name in another folder";
-    const hint = "If it changed, notarize it alone with --force; otherwise use another --out for its folder";
-    const message = `${proofPath} is a proof of other content than ${file.path}, which was not notarized: ${reason}. ${hint}.`;
-    return new AttestryError("VERIFY_DIGEST", message, { data });
-  }
-  if (status === "changed") {
-    const message = `${file.path} changed since its proof (${proofPath}), and was not notarized again. If the change is intended: attestry notarize ${path} --force, or --supersedes ${quotePath(proofPath)} --reason WHY.`;
-    return new AttestryError("VERIFY_DIGEST", message, { data });
-  }
+  if (status === "changed") return new AttestryError("VERIFY_DIGEST", describeChange(file.path, proofPath), { data });
+
   const proof = readProofAt(proofPath);
   const differenceTexts = proof === undefined ? [] : describeDifferences(proof, claims);
-  const message = `${file.path} already has a proof, with ${differenceTexts.join(" and ")}. Add --force to attestry notarize, and name only this file, to register it again with your options; the earlier proof is kept.`;
+  const number = proof && recordNumberOf(proof.statement);
+  const remedy =
+    number === undefined || (claims.subject ?? number) === number
+      ? "Add --force to attestry notarize, and name only this file, to register it again with your options; the earlier proof is kept."
+      : "If that number is wrong, revoke the file, and notarize it with --revive. If the file belongs to another record too, write its second proof elsewhere with --out.";
+  const message = `${file.path} already has a proof, with ${differenceTexts.join(" and ")}. ${remedy}`;
   return new AttestryError("CONFLICT_EXISTS", message, { data });
+}
+
+function describeChange(path: string, proofPath: string): string {
+  const replace = `attestry notarize ${quotePath(path)} --supersedes ${quotePath(proofPath)} --reason WHY`;
+  if (resolve(dirname(proofPath)) === resolve(dirname(path)))
+    return `${path} changed since its proof (${proofPath}), and was not notarized again. If it is another document, move that proof away. If it is a new version: ${replace}`;
+  return `${proofPath} is a proof of other content than ${path}, which was not notarized. If the proof belongs to a file of the same name in another folder, use another --out for this folder. If the file is a new version: ${replace}`;
 }
 
 function describeDifferences(proof: ProofFile, claims: RequestedClaims): string[] {
@@ -101,11 +110,13 @@ function describeDifferences(proof: ProofFile, claims: RequestedClaims): string[
   ];
 }
 
-function describeSubject({ subject, digest }: Statement): string {
-  return subject === defaultSubject(digest) ? "no record number" : `the record number ${subject}`;
+function describeSubject(statement: Statement): string {
+  const number = recordNumberOf(statement);
+  return number === undefined ? "no record number" : `the record number ${number}`;
 }
 
-function readProofAt(proofPath: string): ProofFile | undefined {
+/** Undefined if the proof is missing, damaged or without a receipt. */
+export function readProofAt(proofPath: string): ProofFile | undefined {
   if (!existsSync(proofPath)) return undefined; // the usual case, so avoid the cost of an exception
   try {
     const proof = parseProofFile(decodeSavedProof(readFileSync(proofPath)));

@@ -7,18 +7,16 @@ import type { FoundFile } from "../files/walk-files.ts";
 import { type EndingResult, endEntries, type FileEnding } from "./end-entries.ts";
 import { type FileOutcome, toFailedOutcome, withNotes, writeProof } from "./file-outcome.ts";
 import type { IssuerConnection } from "./issuer-connection.ts";
-import type { OtherContent } from "./other-content.ts";
 import { type RegisteredFile, registerOneFile } from "./register-statements.ts";
 import { newProofPathFor, type StatementOptions, signDigest } from "./sign-file.ts";
 
-export interface FileClaims extends Pick<StatementOptions, "subject" | "contentType" | "force"> {
+export interface FileClaims extends Pick<StatementOptions, "subject" | "contentType" | "revive" | "addPage"> {
   /** As `StatementClaims.original`. */
   readonly original?: Uint8Array;
   readonly replaces?: FileEnding;
 }
 
-export type FileRegistration = RegisteredFile &
-  Partial<EndingResult> & { readonly otherContent?: OtherContent | undefined };
+export type FileRegistration = RegisteredFile & Partial<EndingResult>;
 
 /** @throws the server's refusal; as `endEntries` */
 export async function registerFile(
@@ -26,14 +24,9 @@ export async function registerFile(
   digest: Uint8Array,
   claims: FileClaims,
 ): Promise<FileRegistration> {
-  const { subject, contentType, force, replaces, original } = claims;
-  const registration =
-    replaces === undefined
-      ? await registerOneFile(connection, await signDigest(digest, connection, claims), force)
-      : await endEntries(connection, replaces, { digest, subject, contentType, force });
-
-  const [otherContent] = (await connection.findOtherContent?.([{ subject, digest, original }])) ?? [];
-  return { ...registration, otherContent };
+  const { subject, contentType, revive, replaces } = claims;
+  if (replaces !== undefined) return endEntries(connection, replaces, { digest, subject, contentType, revive });
+  return registerOneFile(connection, await signDigest(digest, connection, claims), claims);
 }
 
 /** Hashes the file, registers the hash, and writes the proof. Nothing is registered unless the proof can be written. */

@@ -1,7 +1,7 @@
 /** Registers signed statements with retries: unanswered ones are sent again unchanged, so each is registered once. */
 
-import { AttestryError, encodeProofFile, isAttestryError, type ProofFile } from "@attestry/core";
-import type { NotaryClient, Registration } from "@attestry/core/client";
+import { AttestryError, type ErrorCode, encodeProofFile, isAttestryError, type ProofFile } from "@attestry/core";
+import type { NotaryClient, RegisterOptions, Registration } from "@attestry/core/client";
 import { retry } from "@attestry/core/retry";
 import { enrolmentHint, type Identity } from "../settings/identity.ts";
 
@@ -9,7 +9,7 @@ import { enrolmentHint, type Identity } from "../settings/identity.ts";
 const retryDelaysSeconds = [0.25, 0.75, 2, 4] as const;
 const maxRetryDelaySeconds = 15;
 
-/** A file's entry. `wasWithdrawn`: its issuer had revoked or replaced the content, and `force` has put it back in force. */
+/** A file's entry. `wasWithdrawn`: its issuer had revoked or replaced the content, and `revive` has put it back in force. */
 export interface RegisteredFile {
   readonly index: number;
   readonly proof: Uint8Array;
@@ -21,28 +21,25 @@ interface SigningNotary {
   readonly notary: Pick<NotaryClient, "register">;
 }
 
-/**
- * Registers statements about files, with retries. The server refuses a second successor of an entry, and withdrawn
- * content unless `force` is set.
- */
+/** Registers statements about files, with retries. Adds to each of the server's refusals what the user can do. */
 export async function registerFiles(
   { identity, notary }: SigningNotary,
   statements: readonly Uint8Array[],
-  force = false,
+  { revive = false, addPage = false }: RegisterOptions = {},
 ): Promise<(RegisteredFile | { readonly error: AttestryError })[]> {
-  const revivingNotary = { register: (batch: readonly Uint8Array[]) => notary.register(batch, { revive: true }) };
-  const results = await registerWithRetries(notary, statements);
+  const register = (batch: readonly Uint8Array[], options: RegisterOptions): Promise<Registration[]> =>
+    registerWithRetries({ register: (pending) => notary.register(pending, options) }, batch);
 
-  const isForced = (result: Registration | undefined): boolean =>
-    force && result !== undefined && "error" in result && result.error.code === "POLICY_WITHDRAWN";
-  const forcedStatements = statements.filter((_, position) => isForced(results[position]));
-  const forcedResults = forcedStatements.length === 0 ? [] : await registerWithRetries(revivingNotary, forcedStatements);
+  // The first request does not revive, since only its refusals show which files were withdrawn.
+  const results = await register(statements, { addPage });
+  const isRevived = (result: Registration | undefined): boolean =>
+    revive && result !== undefined && "error" in result && result.error.code === "POLICY_WITHDRAWN";
+  const withdrawn = statements.filter((_, position) => isRevived(results[position]));
+  const revivals = withdrawn.length === 0 ? [] : await register(withdrawn, { addPage, revive });
 
   return results.map((first) => {
-    const result = isForced(first)
-      ? { ...(forcedResults.shift() as Registration), wasWithdrawn: true as const }
-      : first;
-    return "error" in result ? { error: explainRefusal(identity, withForceHint(result.error)) } : result;
+    const result = isRevived(first) ? { ...(revivals.shift() as Registration), wasWithdrawn: true as const } : first;
+    return "error" in result ? { error: explainRefusal(identity, withRemedy(result.error)) } : result;
   });
 }
 
@@ -50,14 +47,20 @@ export async function registerFiles(
 export async function registerOneFile(
   signer: SigningNotary,
   statement: Uint8Array,
-  force = false,
+  options: RegisterOptions = {},
 ): Promise<RegisteredFile> {
-  return unwrap<RegisteredFile>(await registerFiles(signer, [statement], force));
+  return unwrap<RegisteredFile>(await registerFiles(signer, [statement], options));
 }
 
-function withForceHint(error: AttestryError): AttestryError {
-  if (error.code !== "POLICY_WITHDRAWN") return error;
-  return new AttestryError(error.code, `${error.message} If it should be in force again, notarize it with --force.`);
+const remedies: Partial<Record<ErrorCode, string>> = {
+  POLICY_WITHDRAWN: "If it should be in force again, name the file by itself and add --revive.",
+  POLICY_NUMBER_TAKEN:
+    "If this is another page of that record, add --add-page. If it is a new version, notarize it with --supersedes PROOF --reason WHY.",
+};
+
+function withRemedy(error: AttestryError): AttestryError {
+  const { code, message, data } = error;
+  return code in remedies ? new AttestryError(code, `${message} ${remedies[code]}`, { data }) : error;
 }
 
 function unwrap<Result extends object>([result]: readonly (Result | { readonly error: AttestryError })[]): Result {

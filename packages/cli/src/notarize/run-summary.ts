@@ -7,7 +7,6 @@ import { formatNumber, type Progress } from "../terminal/progress.ts";
 import { describeEntry, describeStillInForce } from "./end-entries.ts";
 import type { FileOutcome } from "./file-outcome.ts";
 import type { NotarizeEvents } from "./notarize-files.ts";
-import { describeOtherContent } from "./other-content.ts";
 
 export interface RunSummary {
   readonly walkEvents: WalkEvents;
@@ -19,19 +18,22 @@ export interface RunSummary {
 type OutcomeCounts = Record<FileOutcome["status"] | "skipped", number>;
 
 export interface SummaryOptions {
-  /** The most lines for each kind of result. Files that need attention are always shown, and JSON has every file. */
-  readonly maxLines?: number;
+  /** Whether every line is printed, and at once, because the run may never end. */
+  readonly isLive?: boolean;
   /** Whether the user named the file itself. A withdrawn or erased file is an error then, and otherwise a warning. */
   isNamed?(path: string): boolean;
   /** Called for each file that makes the run fail, before the file's line is printed. */
   onFailure?(): void;
 }
 
+/** The most lines for each kind of result. Files that need attention are always shown, and JSON has every file. */
+const maxLines = 20;
+
 export function createRunSummary(
   output: Output,
   progress: Progress,
   getTarget: () => { readonly server: string; readonly origin: string },
-  { maxLines = 20, isNamed, onFailure }: SummaryOptions = {},
+  { isLive = false, isNamed, onFailure }: SummaryOptions = {},
 ): RunSummary {
   const counts: OutcomeCounts = {
     notarized: 0,
@@ -51,29 +53,22 @@ export function createRunSummary(
   };
   const report = (kind: keyof OutcomeCounts, print: (text: string) => void, formatLine: () => string): void => {
     counts[kind]++;
-    const limit = ["failed", "withdrawn", "erased"].includes(kind) ? Number.POSITIVE_INFINITY : maxLines;
+    const limit = isLive || ["failed", "withdrawn", "erased"].includes(kind) ? Number.POSITIVE_INFINITY : maxLines;
     if (counts[kind] > limit + 1) return;
     progress.clear();
     print(counts[kind] === limit + 1 ? "  … and more like this" : formatLine());
   };
   const deferredMessages: string[] = []; // printed at the end, since one line among thousands would be overlooked
-  const warnings = new Map<string, string>(); // one for each record number
-  let otherContentCount = 0;
+  const warnings: string[] = [];
   const onOutcome = ({ path }: FoundFile, outcome: FileOutcome): void => {
     progress.addFiles(1);
     output.printJson(toOutcomeJson(path, outcome));
     const formatLine = (): string => formatOutcome(path, outcome, output);
-    if (outcome.status === "notarized" && outcome.otherContent !== undefined) {
-      const { status, subject } = outcome.otherContent;
-      if (status !== "unchecked") otherContentCount++;
-      // If the notary does not answer, one line says so.
-      warnings.set(status === "unchecked" ? "" : subject, describeOtherContent(path, outcome.otherContent));
-    }
     if (outcome.status === "notarized" && outcome.wasWithdrawn)
-      warnings.set(path, `${path} had been revoked or replaced, and --force has put it back in force.`);
+      warnings.push(`${path} had been revoked or replaced, and --revive has put it back in force.`);
     if (outcome.status === "notarized" && outcome.wasErased)
-      warnings.set(`erased ${path}`, `The content of ${path} had been erased, and --force has stored it again.`);
-    if (outcome.status === "changed") {
+      warnings.push(`The content of ${path} had been erased, and --revive has stored it again.`);
+    if (outcome.status === "changed" && !isLive) {
       counts.changed++;
       deferredMessages.push(outcome.error.message);
       fail(outcome.error);
@@ -91,7 +86,7 @@ export function createRunSummary(
     fileEvents: { onBytes: progress.addBytes, onOutcome },
     finish(stopError) {
       for (const message of deferredMessages) output.note(`${output.style("red", "✗")} ${sanitize(message)}`);
-      for (const warning of warnings.values()) output.note(`! ${sanitize(warning)}`);
+      for (const warning of warnings) output.note(`! ${sanitize(warning)}`);
       if (stopError !== undefined) {
         exitCode = stopError.facts.exit;
         // Suggest a retry only for temporary errors. For other errors, the message itself says what to do.
@@ -99,7 +94,7 @@ export function createRunSummary(
         output.note(`attestry: ${sanitize(stopError.message)}${retryHint}`);
       }
       const { origin, server } = getTarget();
-      output.line(formatSummary(counts, otherContentCount, `${origin} (${server})`));
+      output.line(formatSummary(counts, `${origin} (${server})`));
       return exitCode;
     },
   };
@@ -128,18 +123,15 @@ function formatOutcome(path: string, outcome: FileOutcome, output: Output): stri
 }
 
 function formatNotarized(path: string, outcome: Extract<FileOutcome, { status: "notarized" }>, output: Output): string {
-  const { proofPath, index, kept, object, wasDamaged, hasChanged, ended = [], stillInForce = [] } = outcome;
+  const { proofPath, index, kept, object, wasDamaged, ended = [], stillInForce = [] } = outcome;
   const backupText = kept === undefined ? "" : `; its earlier proof is kept as ${kept}`;
   const storedText = object === undefined ? "" : `; stored as ${object}`;
   const damagedText = wasDamaged
     ? `. The earlier proof was damaged. To get the oldest entry: attestry find ${quotePath(path)} --save ${quotePath(proofPath)}`
     : "";
-  const symbol = hasChanged ? output.style("yellow", "!") : output.style("green", "✓");
-  const mainLine = `${symbol} ${sanitize(`${path} → ${proofPath} (entry ${index})${storedText}${backupText}${damagedText}`)}`;
+  const mainLine = `${output.style("green", "✓")} ${sanitize(`${path} → ${proofPath} (entry ${index})${storedText}${backupText}${damagedText}`)}`;
 
-  const changeNote = `This file changed, and its earlier version was not replaced. To replace it: attestry notarize ${quotePath(path)} --supersedes ${quotePath(kept ?? proofPath)} --reason WHY`;
   const notes = [
-    hasChanged && changeNote,
     ended.length > 0 && `It replaces ${ended.toReversed().map(describeEntry).join(", ")}.`,
     describeStillInForce(stillInForce),
   ];
@@ -156,13 +148,11 @@ function toOutcomeJson(file: string, outcome: FileOutcome): object {
   return { file, status, proof: proofPath, hash: encodeHex(digest), ...rest };
 }
 
-function formatSummary(counts: OutcomeCounts, otherContentCount: number, notaryName: string): string {
+function formatSummary(counts: OutcomeCounts, notaryName: string): string {
   const missingCount = counts.failed + counts.left;
   if (Object.entries(counts).every(([kind, count]) => count === 0 || kind === "skipped"))
     return "There is no file to notarize.";
   const parts = [`${formatFileCount(counts.notarized)} notarized at ${notaryName}`];
-  if (otherContentCount > 0)
-    parts.push(`${formatFileCount(otherContentCount)} with a record number that has other content`);
   if (counts.already > 0) parts.push(`${formatFileCount(counts.already)} had a proof already`);
   if (counts.changed > 0)
     parts.push(

@@ -15,7 +15,8 @@ import {
   verify,
 } from "@attestry/core";
 import { createNotaryClient } from "@attestry/core/client";
-import { hasEnded, printedNumberOf } from "@attestry/core/internal/versions";
+import { ifValid } from "@attestry/core/internal/fallback";
+import { hasEnded, printedNumberOf, recordNumberOf } from "@attestry/core/internal/versions";
 import type { AddressObstacle } from "@attestry/notary/internal/pades";
 import { withFileErrors } from "../file-errors.ts";
 import { checkWritable } from "../files/check-writable.ts";
@@ -25,9 +26,8 @@ import { readProofBytes } from "../files/read-proof.ts";
 import { fileIdentity, writeFileAtomic } from "../files/write-file.ts";
 import { quotePath } from "../terminal/output.ts";
 import type { IssuerConnection } from "./issuer-connection.ts";
-import type { OtherContent } from "./other-content.ts";
 import type { PdfAdditions } from "./pdf-additions.ts";
-import { findOtherLog, type RequestedClaims, readProofStatus } from "./proof-status.ts";
+import { findOtherLog, type RequestedClaims, readProofStatus, readRecordNumber } from "./proof-status.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "./register-file.ts";
 import { retryWhileUnavailable } from "./register-statements.ts";
 
@@ -45,8 +45,11 @@ export interface SealFileOptions {
   readonly subject?: string | undefined;
   /** Whether the user chose the key or the issuer. If so, an existing proof by another issuer is not reused. */
   readonly isIssuerExplicit: boolean;
-  /** Replace a file at `out`, unless that is the input. */
+  /** Overwrite a file at `out`, unless that is the input. */
   readonly force?: boolean | undefined;
+  /** As in `StatementOptions`. */
+  readonly revive?: boolean | undefined;
+  readonly addPage?: boolean | undefined;
   /** A signature or an address, which becomes part of what is registered. */
   readonly additions?: PdfAdditions | undefined;
 }
@@ -62,7 +65,6 @@ export interface SealResult {
   readonly hasAddress?: boolean | undefined;
   /** Why it was not printed. */
   readonly obstacle?: AddressObstacle | undefined;
-  readonly otherContent?: OtherContent | undefined;
 }
 
 /** The default path of the copy. */
@@ -79,14 +81,38 @@ export async function sealFile(path: string, out: string, options: SealFileOptio
   await withSealError(path, () => checkPdf(pdf));
   checkWritable(out);
   if (fileIdentity(out) === fileIdentity(path)) throw replacesInputError(path, out);
-  if (!options.force && existsSync(out)) return toSealResult("already", out, await readEarlierProof(out, pdf, options));
-  if (additions !== undefined) return sealWithAdditions({ path, pdf, mode }, out, additions, options);
+  if (!options.force && existsSync(out)) {
+    if (options.revive) throw outputExistsError(out);
+    return toSealResult("already", out, await readEarlierProof(out, pdf, options));
+  }
+
   const digest = sha256(pdf);
-  const { proof, otherContent } =
-    (await findSiblingProof(path, digest, options)) ??
-    (await registerPdf(digest, { subject: options.subject }, options));
+  const numbered = { ...options, subject: options.subject ?? findEarlierNumber(path, digest, out, options) };
+  if (additions !== undefined) return sealWithAdditions({ path, pdf, mode }, out, additions, numbered);
+
+  const proof =
+    (await findSiblingProof(path, digest, numbered)) ??
+    (await registerPdf(digest, { subject: numbered.subject }, numbered)).proof;
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode });
-  return { ...toSealResult("sealed", out, proof), otherContent };
+  return toSealResult("sealed", out, proof);
+}
+
+/** A PDF that is registered again keeps the record number of the proof beside it, or of the copy that is overwritten. */
+function findEarlierNumber(
+  path: string,
+  digest: Uint8Array,
+  out: string,
+  { revive }: SealFileOptions,
+): string | undefined {
+  const earlierCopy = existsSync(out) ? readSealedPdf(out) : undefined;
+  if (earlierCopy === undefined && !revive) return undefined;
+
+  const siblingPath = siblingProofPath({ path });
+  const siblingNumber =
+    readProofStatus(siblingPath, digest, {}) === "proven" ? readRecordNumber(siblingPath) : undefined;
+  const statement = earlierCopy && ifValid(() => parseProofFile(earlierCopy.proof).statement);
+  const isPrinted = statement?.subject === printedNumberOf(statement?.original ?? digest);
+  return siblingNumber ?? (statement === undefined || isPrinted ? undefined : recordNumberOf(statement));
 }
 
 /** @throws USAGE_FILE for a file that cannot be sealed */
@@ -142,11 +168,11 @@ async function sealWithAdditions(
     return result;
   });
   const digest = sha256(original.pdf);
-  const { proof, otherContent } = await registerPdf(sha256(pdf), { subject, original: digest }, options);
+  const { proof } = await registerPdf(sha256(pdf), { subject, original: digest }, options);
   if (needsLink(original.path, digest, parseProofFile(proof).statement))
-    await registerPdf(digest, { subject }, options);
+    await registerPdf(digest, { subject }, { ...options, addPage: true });
   writeFileAtomic(out, [pdf, encodeSeal(pdf, proof)], { durable: true, mode: original.mode });
-  return { ...toSealResult("sealed", out, proof), hasAddress, obstacle, otherContent };
+  return { ...toSealResult("sealed", out, proof), hasAddress, obstacle };
 }
 
 /**
@@ -212,14 +238,15 @@ async function findSiblingProof(
   path: string,
   digest: Uint8Array,
   options: SealFileOptions,
-): Promise<Pick<FileRegistration, "proof" | "otherContent"> | undefined> {
+): Promise<Uint8Array | undefined> {
+  if (options.revive) return undefined;
   if (options.connect === undefined) return undefined; // without a key, nothing shows that the proof is the caller's
   const siblingPath = siblingProofPath({ path });
   if (readProofStatus(siblingPath, digest, {}) !== "proven") return undefined;
   const proof = readProofBytes(siblingPath);
   if (!(await matchesOptions(proof, digest, options))) return undefined;
   await checkNotEnded(path, proof, options);
-  return { proof };
+  return proof;
 }
 
 /** Sealing with an existing proof needs no server, so the entry is checked only if its server answers. */
@@ -235,7 +262,7 @@ async function checkNotEnded(
   if (hasEnded(entry))
     throw new AttestryError(
       "POLICY_WITHDRAWN",
-      `${path} was not sealed, because its entry ${entry.index} was revoked or replaced.`,
+      `${path} was not sealed, because its entry ${entry.index} was revoked or replaced. If it should be in force again, add --revive.`,
     );
 }
 
@@ -251,16 +278,17 @@ async function matchesOptions(proof: Uint8Array, digest: Uint8Array, options: Se
   return !options.isIssuerExplicit || statement.issuer === (await options.connect?.())?.identity.issuer;
 }
 
-/** Never with `force`, which here only allows a file to be overwritten. */
 async function registerPdf(
   digest: Uint8Array,
   { subject, original }: { readonly subject: string | undefined; readonly original?: Uint8Array },
-  { connect, register }: SealFileOptions,
+  { connect, register, revive, addPage }: SealFileOptions,
 ): Promise<FileRegistration> {
   const claims = {
     contentType: "application/pdf",
     ...(subject !== undefined && { subject }),
     ...(original && { original }),
+    ...(revive && { revive }),
+    ...(addPage && { addPage }),
   };
   if (register !== undefined) return register(digest, claims);
   const connection = await connect?.();

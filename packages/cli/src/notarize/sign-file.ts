@@ -5,7 +5,7 @@ import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { defaultProofPath, proofPathsInBags } from "../files/proof-location.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import type { Identity } from "../settings/identity.ts";
-import { type ProofStatus, type RequestedClaims, readProofStatus } from "./proof-status.ts";
+import { type ProofStatus, type RequestedClaims, readProofStatus, readRecordNumber } from "./proof-status.ts";
 
 /** The issuer, and the checkpoint to quote. */
 export interface StatementContext {
@@ -25,14 +25,44 @@ export interface StatementOptions {
   readonly contentType?: string;
   /** Set if the folder's manifest will list the files. */
   readonly isListed?: true;
-  /** Also notarize files that have a proof, or that were revoked or replaced. The earlier proof is kept. */
+  /** Register a file even if it has a proof. That proof is kept, and the new one has the same record number. */
   readonly force?: boolean;
-  /** Also notarize files that changed since their proof. */
-  readonly renewChanged?: boolean;
+  /** Register content that was revoked or replaced, and store content that was erased. */
+  readonly revive?: boolean;
+  /** Declares the files as further pages of the record that has their number. */
+  readonly addPage?: boolean;
   /** Whether the user chose the issuer. If so, an existing proof by another issuer is not accepted. */
   readonly isIssuerNamed?: boolean;
   /** Whether another notary's proof is refused whoever has signed it, as it is with `isIssuerNamed`. */
   readonly refusesOtherNotaries?: boolean;
+}
+
+/** `open`: the file is to be signed, under the record number `subject`. */
+export interface ProofPlan {
+  readonly status: ProofStatus;
+  readonly subject?: string;
+}
+
+/** Decides whether the file's existing proof stands, and which record number a new proof gets. */
+export function planProof(
+  file: FoundFile,
+  digest: Uint8Array,
+  { out, force, revive }: Pick<StatementOptions, "out" | "force" | "revive">,
+  claims: RequestedClaims,
+): ProofPlan {
+  const proofPath = proofPathFor(file, out);
+  const status = readProofStatus(proofPath, digest, claims);
+  if (status === "open") return { status, ...(claims.subject !== undefined && { subject: claims.subject }) };
+
+  // The proof of withdrawn content has ended, so it neither stands in the way of a revival nor fixes its number.
+  const isRevival = revive && status !== "changed";
+  if (!force && !isRevival) return { status };
+
+  const number = readRecordNumber(proofPath);
+  const subject = claims.subject ?? number;
+  if (!isRevival && number !== undefined && subject !== number)
+    return { status: status === "changed" ? status : "differs" };
+  return { status: "open", ...(subject !== undefined && { subject }) };
 }
 
 /**
@@ -47,12 +77,11 @@ export async function signFileIfNeeded(
   runOptions: StatementOptions,
 ): Promise<Uint8Array | Exclude<ProofStatus, "open">> {
   const options = withFileSubject(file, runOptions);
-  if (!options.force) {
-    const status = readProofStatus(proofPathFor(file, options.out), digest, requestedClaimsOf(options, context));
-    if (status !== "open" && !(status === "changed" && options.renewChanged)) return status;
-  }
+  const { status, ...planned } = planProof(file, digest, options, requestedClaimsOf(options, context));
+  if (status !== "open") return status;
+
   const contentType = options.contentType ?? mediaTypeOf(file.path);
-  return signDigest(digest, context, { ...options, ...(contentType && { contentType }) });
+  return signDigest(digest, context, { ...options, ...planned, ...(contentType && { contentType }) });
 }
 
 /**

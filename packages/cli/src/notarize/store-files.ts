@@ -20,7 +20,6 @@ import {
 import type { VaultClient, VaultObject } from "@attestry/core/client";
 import { hasCode, ifValid } from "@attestry/core/internal/fallback";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
-import type { EndingRequest } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { mapConcurrently } from "@attestry/platform/internal/concurrency";
@@ -34,7 +33,7 @@ import type { PinnedLog } from "../settings/contact-notary.ts";
 import { checkServedProof, createRefusalError } from "../trust/served-proof.ts";
 import { askAboutFile } from "./ask-vault.ts";
 import { checkRetention } from "./check-retention.ts";
-import { endEntries, type FileEnding, isEndingDone } from "./end-entries.ts";
+import { endEntries, type FileEnding, type FileReplacement, isEndingDone } from "./end-entries.ts";
 import { erasedError } from "./erased-error.ts";
 import {
   type FileOutcome,
@@ -54,7 +53,14 @@ import {
   isFatalForRun,
   registerOneFile,
 } from "./register-statements.ts";
-import { newProofPathFor, proofPathFor, requestedClaimsOf, signDigest, withFileSubject } from "./sign-file.ts";
+import {
+  newProofPathFor,
+  planProof,
+  proofPathFor,
+  requestedClaimsOf,
+  signDigest,
+  withFileSubject,
+} from "./sign-file.ts";
 import { storeSegments } from "./store-segments.ts";
 import type { JournalEntry, UploadJournal } from "./upload-journal.ts";
 
@@ -129,10 +135,7 @@ async function storeFile(
     const outcome = await runStoreJob({ file, reader, options, connection });
     if (outcome.status === "notarized" || outcome.status === "already")
       await storeSegments(outcome.proofPath, connection, options, nextRetryDelayMs);
-    if (outcome.status !== "notarized") return outcome;
-    const [otherContent] =
-      (await connection.findOtherContent?.([{ subject: options.subject, digest: outcome.digest }])) ?? [];
-    return withNotes(outcome, { otherContent });
+    return outcome;
   } catch (error) {
     const mappedError = isAttestryError(error) ? error : fileError(error, file.path, "read");
     const digest = isBarred(error) ? await reader?.finish() : undefined;
@@ -153,23 +156,23 @@ const isBarred = hasCode("POLICY_ERASED", "POLICY_WITHDRAWN");
 
 async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   const { file, reader, options, connection } = job;
-  const { out, force, replaces } = options;
+  const { out, revive, replaces } = options;
   const knownEntry = await findJournalEntry(job);
   const proofPath = proofPathFor(file, out);
-  const keepsProof =
-    !force && existsSync(proofPath) && (replaces === undefined || isReplacementDone(proofPath, replaces));
+  const hasProof = existsSync(proofPath) && (replaces === undefined || isReplacementDone(proofPath, replaces));
 
   // Hashed first, so that nothing is sent if the proof does not match, or the server has the content or has erased it.
-  const isHashedFirst = keepsProof || (!force && reader.size <= maxBytesHashedFirst);
+  const isHashedFirst = hasProof || reader.size <= maxBytesHashedFirst;
   const digest = isHashedFirst ? (await hashFile(file.path)).digest : undefined;
   // Storing registers the proof's statement at this notary too, so the proof may be of any log.
   const claims = requestedClaimsOf(options, { identity: connection.identity });
-  const status = keepsProof && digest ? readProofStatus(proofPath, digest, claims) : "open";
+  const { status, ...planned } =
+    hasProof && digest ? planProof(file, digest, options, claims) : { status: "open" as const };
   if ((status === "changed" || status === "differs") && replaces === undefined)
     return toRefusedOutcome(status, file, proofPath, claims);
 
   const proof = status === "proven" ? readProof(proofPath) : undefined;
-  const earlierOutcome = digest && (await findEarlierOutcome(job, digest, knownEntry, proof));
+  const earlierOutcome = digest && !revive ? await findEarlierOutcome(job, digest, knownEntry, proof) : undefined;
   if (earlierOutcome !== undefined && !(await hasMoreToReplace(job, earlierOutcome))) return earlierOutcome;
 
   const needsProof = proof?.statement.issuer !== connection.identity.issuer;
@@ -177,7 +180,8 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   if (error !== undefined) return { status: "failed", error };
 
   const unfinishedEntry = knownEntry?.stored === undefined ? knownEntry : undefined;
-  return finishUpload(job, await uploadFile(job, unfinishedEntry, !isHashedFirst));
+  const plannedJob = { ...job, options: { ...options, ...planned } };
+  return finishUpload(job, await uploadFile(plannedJob, unfinishedEntry, revive || !isHashedFirst));
 }
 
 /** Whether the proof is that of this very replacement, so that the command is being repeated. */
@@ -196,9 +200,9 @@ async function hasMoreToReplace(job: StoreJob, earlier: FileOutcome): Promise<bo
   return !(await isEndingDone(job.connection, replaces, describeReplacement(job, earlier.digest)));
 }
 
-function describeReplacement({ file, options }: StoreJob, digest: Uint8Array): EndingRequest["replacement"] {
-  const { force, subject, contentType = mediaTypeOf(file.path) } = options;
-  return { digest, subject, contentType, force };
+function describeReplacement({ file, options }: StoreJob, digest: Uint8Array): FileReplacement {
+  const { revive, subject, contentType = mediaTypeOf(file.path) } = options;
+  return { digest, subject, contentType, revive };
 }
 
 /** The outcome for content that is stored with this proof's entry, or was erased. Undefined if it is to be uploaded. */
@@ -254,7 +258,8 @@ async function finishUpload({ file, options, connection }: StoreJob, upload: Upl
   }
   const proof = await withRetries(() => connection.notary.proofFile(index));
   await checkServedProof(proof, { digest }, await connection.readLog(), file.path);
-  const outcome = writeProof(file, out, digest, { index, proof });
+  const keepsOtherProof = !options.force && options.replaces === undefined;
+  const outcome = writeProof(file, out, digest, { index, proof }, { keepsOtherProof });
   if (outcome.status === "failed") return outcome;
   journal.save(storedEntry);
   return withNotes({ ...outcome, object: entry.id }, notes);
@@ -307,13 +312,13 @@ async function uploadFile(
     }
     isComplete = true;
     const wasErased = mayBeErased && (await connection.vault.findEarlierUploads(encodeHex(digest))).isErased;
-    if (wasErased && !options.force) throw erasedError(file.path);
+    if (wasErased && !options.revive) throw erasedError(file.path);
     await labelUpload(job, id);
 
     if (statement === undefined) ({ statement, reusesProof, notes } = await reuseOrSignStatement(job, digest));
     options.journal.save({ ...(entry as JournalEntry), statement: encodeBase64(statement) });
     // The commit would register the statement too, but without asking whether the content was withdrawn.
-    if (!options.isRecorder) notes = { ...notes, ...(await registerOneFile(connection, statement, options.force)) };
+    if (!options.isRecorder) notes = { ...notes, ...(await registerOneFile(connection, statement, options)) };
     notes = { ...notes, wasErased };
     return statement;
   }
@@ -380,14 +385,15 @@ async function reuseOrSignStatement(
   digest: Uint8Array,
 ): Promise<Pick<UploadResult, "reusesProof" | "notes"> & { readonly statement: Uint8Array }> {
   const { file, options, connection } = job;
-  const { out, force, replaces, contentType = mediaTypeOf(file.path) } = options;
+  const { out, force, revive, replaces, contentType = mediaTypeOf(file.path) } = options;
   if (replaces !== undefined) {
     const result = await endEntries(connection, replaces, describeReplacement(job, digest));
     return { statement: encodeForResubmission(parseProofFile(result.proof)), reusesProof: false, notes: result };
   }
 
   const proofPath = proofPathFor(file, out);
-  const proof = !force && readProofStatus(proofPath, digest, {}) === "proven" ? readProof(proofPath) : undefined;
+  const proof =
+    !force && !revive && readProofStatus(proofPath, digest, {}) === "proven" ? readProof(proofPath) : undefined;
   if (proof?.statement.issuer === connection.identity.issuer)
     return { statement: encodeForResubmission(proof), reusesProof: true, notes: {} };
 

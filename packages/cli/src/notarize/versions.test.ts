@@ -1,7 +1,7 @@
 // Short stories about revoked, replaced and erased files. promises.test.ts tries their combinations.
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
-import { existsSync, mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from "node:fs";
+import { mkdirSync, readFileSync, renameSync, truncateSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { parseProofFile } from "@attestry/core";
@@ -33,7 +33,7 @@ async function post(path: string, body: object): Promise<Json> {
   return (await fetch(notary.url + path, { method: "POST", headers, body: JSON.stringify(body) })).json();
 }
 
-test("a revoked file that was renamed is named and skipped, until --force registers it with a warning", async () => {
+test("a revoked file that was renamed is named and skipped, until --revive registers it with a warning", async () => {
   const license = write("scans/88.txt");
   await attestry("notarize", "scans");
   assert.match((await attestry("revoke", "scans/88.txt", "--reason", "fraud")).stdout, /scans\/88\.txt: entry \d+/);
@@ -43,7 +43,7 @@ test("a revoked file that was renamed is named and skipped, until --force regist
   const folderRun = await attestry("notarize", "scans");
   assert.match(
     folderRun.stderr,
-    /88-REVOKED\.txt is skipped\. This content was revoked by entry \d+ \(fraud\).*--force/,
+    /88-REVOKED\.txt is skipped\. This content was revoked by entry \d+ \(fraud\).*--revive/,
   );
   assert.deepEqual([folderRun.code, await verdictOf(license), await verdictOf(other)], [0, "revoked", "verified"]);
   const { withdrawn, files } = await notarizeFolder(join(home, "scans"), signers.key);
@@ -54,12 +54,55 @@ test("a revoked file that was renamed is named and skipped, until --force regist
     assert.deepEqual([code, values[0].status, values[0].error.code], [2, "withdrawn", "POLICY_WITHDRAWN"]);
   }
 
-  assert.match((await attestry("notarize", "scans/88-REVOKED.txt", "--force")).stderr, /put it back in force/);
+  assert.match((await attestry("notarize", "scans/88-REVOKED.txt", "--revive")).stderr, /put it back in force/);
   const warning = /revoked an earlier registration of this content, entry \d+ \(fraud\)/;
   assert.match((await verifyFile(license, user)).warnings.join(), warning);
   const verified = await attestry("verify", "scans/88-REVOKED.txt", "scans/89.txt");
   assert.match(verified.stdout + verified.stderr, warning);
   assert.deepEqual((await verifyFile(other, user)).warnings, []);
+});
+
+test("--force on a folder revives nothing, keeps each record number, and adds no second version", async () => {
+  const subjectOf = (name: string) => parseProofFile(read(`${name}.proof`)).statement.subject;
+  for (const [store, folder] of [
+    [[], "forced"],
+    [["--store"], "stored"],
+  ] as const) {
+    const [fraud, kept, edited] = ["fraud", "kept", "edited"].map((name) => `${folder}/${name}.txt`) as [
+      string,
+      string,
+      string,
+    ];
+    for (const name of [fraud, kept, edited]) write(name);
+    write(`${folder}.csv`, `file,record\n${[fraud, kept, edited].map((name) => `${name},no. ${name}\n`).join("")}`);
+    await attestry("notarize", "--list", `${folder}.csv`);
+    await attestry("revoke", fraud, "--reason", "fraud");
+    write(edited, `${edited}, changed`);
+
+    const { code, values } = await attestryJson("notarize", folder, "--force", ...store);
+    const results = Object.fromEntries(values.map(({ file, status, error }) => [file, error?.code ?? status]));
+    assert.deepEqual(results, { [fraud]: "POLICY_WITHDRAWN", [kept]: "notarized", [edited]: "POLICY_NUMBER_TAKEN" });
+    assert.deepEqual([code, await verdictOf(read(fraud)), subjectOf(kept)], [2, "revoked", `no. ${kept}`]);
+
+    for (const many of [[folder], [`${folder}/*.txt`], ["--list", `${folder}.csv`], [fraud, folder]])
+      assert.match((await attestry("notarize", ...many, "--revive", ...store)).stderr, /name one by one/);
+    assert.equal((await attestryJson("notarize", fraud, "--revive", ...store)).values[0].wasWithdrawn, true);
+    assert.deepEqual([await verdictOf(read(fraud)), subjectOf(fraud)], ["verified", `no. ${fraud}`]);
+  }
+});
+
+test("seal keeps the record number with --force, and revives only with --revive", async () => {
+  const subjectOf = async () => (await verifyFile(read("bond.sealed.pdf"), user)).statement?.subject;
+  write("bond.pdf", testPdf("bond"));
+  await attestry("seal", "bond.pdf", "--subject", "B-1");
+  await attestry("seal", "bond.pdf", "--force");
+  assert.equal(await subjectOf(), "B-1");
+
+  await attestry("revoke", "bond.sealed.pdf", "--reason", reason);
+  assert.match((await attestry("seal", "bond.pdf", "--force")).stderr, /revoked.*--revive/);
+  assert.match((await attestry("seal", ".", "--force", "--revive")).stderr, /name one by one/);
+  await attestry("seal", "bond.pdf", "--force", "--revive");
+  assert.deepEqual([await verdictOf(read("bond.sealed.pdf")), await subjectOf()], ["verified", "B-1"]);
 });
 
 test("in a folder of many files, only the revoked one is skipped", async () => {
@@ -96,14 +139,11 @@ test("the routes for tokens refuse withdrawn content without force, and the rest
   assert.equal(await verdictOf(Buffer.from("permit 2")), "verified");
 });
 
-test("watch warns of a changed file, and a correction then replaces the version that was handed out", async () => {
+test("if a changed file was forced, a correction replaces the version that was handed out", async () => {
   const handedOut = write("orders/5.txt", "pay 9,000");
   await attestry("notarize", "orders");
   const corrected = write("orders/5.txt", "pay 900");
-  write("orders/6.txt.crdownload");
-  const { code, stdout } = await attestry("watch", "orders", "--once", "--settle", "1");
-  assert.match(stdout, /^! orders\/5\.txt → .*\n {2}This file changed.*--supersedes orders\/5\.txt\.proof\.1/);
-  assert.deepEqual([code, existsSync(join(home, "orders/6.txt.crdownload.proof"))], [0, false]);
+  await attestry("notarize", "orders/5.txt", "--force");
   assert.match(
     (await attestry("revoke", "orders/5.txt", "--reason", reason)).stderr,
     /Nothing was revoked.*another version/,
@@ -195,7 +235,7 @@ test("a file that differs from the proof beside it is not revoked, and a folder 
   assert.equal(await verdictOf(notarized), "verified");
 });
 
-test("a moved file is stored once, and erased content comes back only with --force", async () => {
+test("a moved file is stored once, and erased content comes back only with --revive", async () => {
   const store = async (...args: string[]) => (await attestryJson("notarize", "--store", ...args)).values[0];
   write("statement.txt");
   const { object } = await store("statement.txt");
@@ -205,7 +245,8 @@ test("a moved file is stored once, and erased content comes back only with --for
   await attestry("vault", "erase", "moved.txt", "--order", "order 12", "--purpose", "expunged", "--yes");
   write("2026/copy.txt", "statement.txt");
   assert.deepEqual([(await store("moved.txt")).status, (await store("2026")).status], ["erased", "erased"]);
-  assert.equal((await store("2026", "--force")).wasErased, true);
+  for (const path of ["2026", "moved.txt"]) assert.equal((await store(path, "--force")).status, "erased");
+  assert.equal((await store("2026/copy.txt", "--revive")).wasErased, true);
 });
 
 test("an erased file that is too large to be hashed first is not stored again", async () => {
@@ -225,23 +266,25 @@ test("a file name that was reused for another document ends that document only w
   const first = write("scan.txt", "Miller's deed");
   await attestry("notarize", "scan.txt", "--subject", "A-101");
   write("scan.txt", "Okafor's deed");
-  await attestry("notarize", "scan.txt", "--subject", "A-101", "--force");
+  await attestry("notarize", "scan.txt", "--subject", "A-101", "--force", "--add-page");
 
-  const renumber = ["notarize", "scan.txt", "--supersedes", "scan.txt.proof", "--subject", "A-102", "--force"];
-  for (const args of [renumber, ["revoke", "scan.txt"]])
+  const replace = ["notarize", "scan.txt", "--supersedes", "scan.txt.proof", "--type", "text/csv"];
+  for (const args of [replace, ["revoke", "scan.txt"]])
     assert.match(
       (await attestry(...args, "--reason", reason)).stderr,
       /another version with this file name, record A-101/,
     );
-  assert.equal((await attestry(...renumber, "--reason", reason, "--only")).code, 0);
+  const renumbered = await attestry(...replace, "--reason", reason, "--only", "--subject", "A-102", "--force");
+  assert.match(renumbered.stderr, /keeps its record number, A-101/);
+  assert.equal((await attestry(...replace, "--reason", reason, "--only")).code, 0);
   assert.equal(await verdictOf(first), "verified");
 });
 
-test("a file that changed twice needs --all, and keeps the record number of its first version", async () => {
+test("a file that changed twice needs --all, and keeps its record number", async () => {
   const versions = [];
-  for (const options of [["--subject", "AA-1"], ["--force"], ["--force"]]) {
+  for (const options of [[], ["--force", "--add-page"], ["--force", "--add-page"]]) {
     versions.push(write("twice.txt", `draft ${versions.length}`));
-    await attestry("notarize", "twice.txt", ...options);
+    await attestry("notarize", "twice.txt", "--subject", "AA-1", ...options);
   }
   const replace = (...options: string[]) =>
     attestry("notarize", "twice.txt", "--reason", reason, "--supersedes", ...options);

@@ -11,12 +11,16 @@ import {
   readFileSync,
   renameSync,
   statSync,
+  truncateSync,
   writeFileSync,
 } from "node:fs";
+import { open } from "node:fs/promises";
 import { type AddressInfo, connect, createServer } from "node:net";
-import { join } from "node:path";
+import { basename, dirname, join } from "node:path";
+import { createInterface } from "node:readline";
 import { text } from "node:stream/consumers";
 import { describe, type TestContext, test } from "node:test";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { type Json, run, runJson, start, startNotary, startSuite } from "../../test-kit/program.ts";
 
 const { home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -137,45 +141,111 @@ describe("watch", { concurrency: 4 }, () => {
       appendFileSync(file, Buffer.alloc(100_000, piece));
       await new Promise((resolve) => setTimeout(resolve, 300)); // the camera records in real time
       longestRest = Math.max(longestRest, performance.now() - written);
-      assert.ok(!existsSync(`${file}.proof`) || longestRest >= 1000, "it had not come to rest");
     }
-    const whole = createHash("sha256").update(readFileSync(file)).digest("hex");
-    let { status, hash } = await next();
-    while (hash !== whole) {
-      assert.ok(longestRest >= 1000, "a part was taken for the whole");
-      ({ status, hash } = await next());
-    }
+    const { status, hash } = await next();
+    if (longestRest >= 1000) return t.skip("this machine held up the camera for longer than --settle");
     assert.equal(status, "notarized");
     assert.equal(await stop(child), 0);
     const { code, values } = await runJson(["verify", file, ...notaryArgs], { home });
     assert.deepEqual([code, values[0].statement.hash, statSync(file).size], [0, hash, 800_000]);
   });
 
-  test("a changed or replaced file is notarized again, and its earlier proof is kept", async (t) => {
-    const { child, folder, next } = watch(t, "anew");
-    const file = join(folder, "deed.pdf");
-    writeFileSync(file, "first");
-    assert.equal((await next()).status, "notarized");
-    writeFileSync(file, "second");
-    const second = await next();
-    assert.equal(second.kept, `${file}.proof.1`);
-    const older = join(home, "older.pdf");
-    writeFileSync(older, "older");
+  test("a changed file is an alarm at once and after a restart, whatever its time says", async (t) => {
+    const first = watch(t, "alarm");
+    const file = join(first.folder, "deed.txt");
+    const older = join(home, "older.txt");
+    writeFileSync(older, "price 999");
+    writeFileSync(file, "price 100");
+    assert.equal((await first.next()).status, "notarized");
+    const proof = readFileSync(`${file}.proof`);
+
     renameSync(older, file);
-    assert.equal((await next()).kept, `${file}.proof.2`);
-    assert.equal(await stop(child), 0);
+    const { status, error } = await first.next();
+    assert.deepEqual([status, error.code, await stop(first.child)], ["changed", "VERIFY_DIGEST", 1]);
+
+    const second = start(["watch", first.folder, "--settle", "1", ...notaryArgs], { home });
+    t.after(() => second.kill("SIGKILL"));
+    for await (const line of createInterface(second.stderr as never))
+      if (/^✗ .*deed\.txt changed since its proof.*--supersedes/.test(line)) break;
+    assert.equal(await stop(second), 1);
+    assert.deepEqual([await entriesOf(file), readFileSync(`${file}.proof`)], [0, proof]);
   });
 
-  test("changes made while the watch was stopped are found at the next start", async (t) => {
-    const first = watch(t, "meanwhile");
-    const file = join(first.folder, "deed.pdf");
+  test("--replace-changed replaces the earlier version under its number, but not by an empty or earlier one", async (t) => {
+    const file = join(home, "anew/deed.txt");
+    mkdirSync(join(home, "anew"));
     writeFileSync(file, "first");
-    await first.next();
-    await stop(first.child);
+    await run(["notarize", file, "--subject", "D-1", ...notaryArgs], { home });
     writeFileSync(file, "second");
-    const second = watch(t, "meanwhile");
-    assert.equal((await second.next()).kept, `${file}.proof.1`);
-    await stop(second.child);
+
+    const { child, next } = watch(t, "anew", ["--replace-changed", ...notaryArgs]);
+    const { kept, ended } = await next();
+    assert.deepEqual([kept, ended[0].subject], [`${file}.proof.1`, "D-1"]);
+    for (const [content, why] of [
+      ["", /it is empty/],
+      ["first", /was replaced by entry/],
+    ] as const) {
+      writeFileSync(file, content);
+      const { status, error } = await next();
+      assert.deepEqual([status, why.test(error.message)], ["changed", true], error.message);
+    }
+    writeFileSync(file, "third");
+    assert.equal((await next()).status, "notarized");
+    assert.equal(await stop(child), 1);
+
+    const { entries } = (await runJson(["find", "--subject", "D-1", "--server", notary.url], { home })).values[0];
+    assert.deepEqual(entries.map(({ status }: Json) => status).sort(), ["in_force", "superseded", "superseded"]);
+  });
+
+  test("equal names in two folders that share --out are never taken for one file", async () => {
+    for (const name of ["monday", "tuesday"]) {
+      mkdirSync(join(home, name));
+      writeFileSync(join(home, name, "scan001"), name);
+    }
+    const options = ["--once", "--settle", "1", "--out", "shared", ...notaryArgs];
+    assert.equal((await run(["watch", "monday", ...options], { home })).code, 0);
+
+    const { code, values } = await runJson(["watch", "tuesday", ...options], { home });
+    assert.deepEqual([code, values[0].status], [1, "changed"]);
+    assert.match(values[0].error.message, /another --out/);
+    const replacing = await run(["watch", "tuesday", "--replace-changed", ...options], { home });
+    assert.deepEqual([replacing.code, readdirSync(join(home, "shared"))], [2, ["scan001.proof"]]);
+  });
+
+  test("empty files, downloads and stalled copies are signed only when they are complete", async () => {
+    const folder = join(home, "unfinished");
+    const pdf = testPdf("scan");
+    for (const name of ["a.pdf.part", "b.crdownload", "c.TMP", "d.pdf.download/d.pdf", ".rsync-partial/e.pdf"]) {
+      mkdirSync(dirname(join(folder, name)), { recursive: true });
+      writeFileSync(join(folder, name), name);
+    }
+    writeFileSync(join(folder, "a.pdf"), "");
+    writeFileSync(join(folder, "copy.pdf"), pdf.subarray(0, 40));
+    truncateSync(join(folder, "copy.pdf"), pdf.length);
+    const watchOnce = async () => {
+      const { code, values } = await runJson(["watch", folder, "--once", "--settle", "1", ...notaryArgs], { home });
+      return [code, ...values.map(({ file, status }) => `${basename(file)} ${status}`)];
+    };
+    assert.deepEqual(await watchOnce(), [2, "copy.pdf failed"]);
+
+    renameSync(join(folder, "a.pdf.part"), join(folder, "a.pdf"));
+    writeFileSync(join(folder, "copy.pdf"), pdf);
+    assert.deepEqual(await watchOnce(), [0, "a.pdf notarized", "copy.pdf notarized"]);
+  });
+
+  test("a scanner that pauses with its file open is awaited", {
+    skip: process.platform !== "linux" && "only Linux tells which files are open",
+  }, async (t) => {
+    const { child, folder, next } = watch(t, "paused");
+    await using scan = await open(join(folder, "a.tif"), "w");
+    await scan.write("sheet 1");
+    writeFileSync(join(folder, "b.txt"), "written later");
+    assert.equal((await next()).file, join(folder, "b.txt"));
+
+    await scan.write(", sheet 2");
+    await scan.close();
+    assert.equal((await next()).hash, createHash("sha256").update("sheet 1, sheet 2").digest("hex"));
+    assert.equal(await stop(child), 0);
   });
 
   test("the watch waits while the notary is unavailable", async (t) => {

@@ -5,7 +5,7 @@
 
 export { printedNumberOf, recordNumberOf } from "../record-number.ts";
 export { checkMayRegister } from "./check-registration.ts";
-export { type EntrySource, entrySourceOf, hasEnded } from "./entry-source.ts";
+export { type EntrySource, entrySourceOf, hasEnded, mayBeInForce } from "./entry-source.ts";
 export { findRelatives, type KnownRelatives } from "./find-relatives.ts";
 export {
   type EndingPlan,

@@ -30,9 +30,8 @@ export interface EndingRequest extends KnownRelatives {
 interface Replacement {
   readonly digest: Uint8Array;
   readonly contentType?: string | undefined;
-  /** Default: the target's record number. Another number needs `force`. */
+  /** For a target without a record number. Otherwise it must be the target's number. */
   readonly subject?: string | undefined;
-  readonly force?: boolean | undefined;
 }
 
 /** `index` is undefined for the entry that the request names, whose proof may come from a predecessor of this log. */
@@ -115,7 +114,7 @@ async function listClaims(
     return [...revocations, ...ofOriginal, revocationOf(target, reason)];
   }
 
-  // `watch` signs a changed file without a number, so an earlier version may be the only one that has the number.
+  // A changed file may have been signed without a number, so an earlier version may be the only one that has the number.
   const endedVersions = earlierVersions.filter((version) => others.some(({ index }) => index === version.index));
   const number =
     replacement.subject ?? [...endedVersions, target].flatMap((entry) => recordNumberOf(entry) ?? []).at(-1);
@@ -148,8 +147,8 @@ function checkTarget({ target, replacement }: EndingRequest): void {
     );
 
   const number = recordNumberOf(target);
-  if (number === undefined || (replacement?.subject ?? number) === number || replacement?.force) return;
-  const message = `A replacement keeps its record number, ${number}. To change the number on purpose, add --force.`;
+  if (number === undefined || (replacement?.subject ?? number) === number) return;
+  const message = `A replacement keeps its record number, ${number}. If that number is wrong, revoke the earlier file, and register the new one under the right number.`;
   throw new AttestryError("USAGE", message);
 }
 
@@ -166,7 +165,7 @@ async function findRepeatedReplacement(source: EntrySource, request: EndingReque
 }
 
 /**
- * A corrected file may already have its own proof, as in a watched folder. A request to replace that proof with the same
+ * A corrected file may already have its own proof. A request to replace that proof with the same
  * file and the same claims can only mean the version before it. With several earlier versions, the user must choose a scope.
  */
 function findIntendedVersion(

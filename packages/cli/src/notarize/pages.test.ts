@@ -1,0 +1,89 @@
+import assert from "node:assert/strict";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { dirname, join } from "node:path";
+import { test } from "node:test";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
+import { runJson, startSuite } from "../../test-kit/program.ts";
+import { hashFile } from "../files/hash-file.ts";
+import { writeProof } from "./file-outcome.ts";
+
+const { home, notaryArgs } = await startSuite(["--no-ledger"]);
+
+function write(name: string, content: string | Uint8Array = name): string {
+  mkdirSync(dirname(join(home, name)), { recursive: true });
+  writeFileSync(join(home, name), content);
+  return name;
+}
+
+/** Runs the command, and counts its files by their status or error. */
+async function count(...args: string[]): Promise<Record<string, number>> {
+  const { code, values } = await runJson([...args, ...notaryArgs], { home });
+  const results = Object.entries(Object.groupBy(values, ({ status, error }) => error?.code ?? status));
+  assert.equal(
+    code !== 0,
+    values.some(({ error }) => error !== undefined),
+  );
+  return Object.fromEntries(results.map(([result, files = []]) => [result, files.length]));
+}
+
+for (const [way, command, extension] of [
+  ["notarize", ["notarize"], "txt"],
+  ["store", ["notarize", "--store"], "txt"],
+  ["seal", ["seal"], "pdf"],
+] as const) {
+  const page = (name: string): string => write(`${way}/${name}.${extension}`, testPdf(`${way} ${name}`));
+
+  test(`${way}: pages that come together share a number, and a later file must be declared`, async () => {
+    const done = way === "seal" ? "sealed" : "notarized";
+    const args = [...command, "--subject", way];
+    assert.deepEqual(await count(...args, page("1"), page("2"), page("3")), { [done]: 3 });
+
+    const { values } = await runJson([...args, page("4"), ...notaryArgs], { home });
+    assert.match(values[0].error.message, /--add-page.*--supersedes/);
+    assert.deepEqual(await count(...args, page("1"), page("4")), { already: 1, POLICY_NUMBER_TAKEN: 1 });
+    assert.deepEqual(await count(...args, page("4"), "--add-page"), { [done]: 1 });
+  });
+}
+
+test("a document may need several requests, and an interrupted run can be repeated", async () => {
+  const pages = Array.from({ length: 600 }, (_, number) => write(`book/${1000 + number}.txt`));
+  // An interrupted run may have registered any of its batches, with or without writing their proofs.
+  await count("notarize", ...pages.slice(-2), "--subject", "book");
+  rmSync(join(home, `${pages.at(-1)}.proof`));
+
+  assert.deepEqual(await count("notarize", "book", "--subject", "book"), { notarized: 599, already: 1 });
+});
+
+test("in a list, a swapped page is refused although its neighbor is unchanged", async () => {
+  const night = (name: string, secondPage: string): string => {
+    const rows = [
+      `${write(`${name}/a`, "page 1")},7`,
+      `${write(`${name}/b`, secondPage)},7`,
+      `${write(`${name}/c`)},${name}`,
+    ];
+    return write(`${name}.csv`, ["file,record", ...rows].join("\n"));
+  };
+  assert.deepEqual(await count("notarize", "--list", night("monday", "page 2")), { notarized: 3 });
+  assert.deepEqual(await count("notarize", "--list", night("tuesday", "swapped")), {
+    notarized: 2,
+    POLICY_NUMBER_TAKEN: 1,
+  });
+
+  write("monday/b", "edited");
+  assert.deepEqual(await count("notarize", "--list", "monday.csv", "--force"), {
+    notarized: 2,
+    POLICY_NUMBER_TAKEN: 1,
+  });
+});
+
+test("a proof that another run has written meanwhile, for a file of the same name, is not overwritten", async () => {
+  await count("notarize", write("east/scan001"), "--out", "proofs");
+  const proofPath = join(home, "proofs/scan001.proof");
+  const proof = readFileSync(proofPath);
+
+  const file = { path: join(home, write("west/scan001")), relativePath: "scan001" };
+  const { digest } = await hashFile(file.path);
+  const registration = { index: 1, proof: Buffer.from("the other proof") };
+  const outcome = writeProof(file, dirname(proofPath), digest, registration, { keepsOtherProof: true });
+  assert.deepEqual([outcome.status, readFileSync(proofPath)], ["failed", proof]);
+});
