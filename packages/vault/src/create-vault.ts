@@ -23,6 +23,7 @@ import { createLabelStore } from "./object-labels.ts";
 import { createObjectLookup } from "./object-lookup.ts";
 import { createVaultPapers } from "./papers/vault-papers.ts";
 import { createContentReader } from "./read-content.ts";
+import { createStoreOnce } from "./repeated-uploads.ts";
 import { defaultRecordClasses, type RecordClasses } from "./retention.ts";
 import { createObjectSearch } from "./search-objects.ts";
 import { createSidecarLinks } from "./sidecar-links.ts";
@@ -31,6 +32,7 @@ import { guardObjectStore } from "./state/guard-object-store.ts";
 import { createObjectReader } from "./state/object-reader.ts";
 import { createUploadReader } from "./state/upload-reader.ts";
 import { createPaperStore } from "./store-papers.ts";
+import { createFileStore } from "./store-small-files.ts";
 import { hasCaseLabels, upgradeCaseLabels } from "./upgrade/case-labels.ts";
 import type { Vault } from "./vault.ts";
 import type { VaultOptions } from "./vault-options.ts";
@@ -79,7 +81,9 @@ export async function createVault(
   };
   const labels = createLabelStore(deps);
   const sidecarLinks = createSidecarLinks(deps, labels);
-  const { abandonUpload, wipe, ...uploads } = createUploads(deps, sidecarLinks);
+  const commitDeps = { ...deps, sidecarLinks, storeOnce: createStoreOnce(deps, labels) };
+  const { abandonUpload, wipe, ...uploads } = createUploads(commitDeps);
+  const storeFile = createFileStore(commitDeps);
   const housekeeping = createHousekeeping({ ...deps, abandon: abandonUpload });
   const rotation = createKeyRotation({ ...deps, rewrap: housekeeping.rewrap });
   const contentReader = createContentReader(deps);
@@ -112,12 +116,18 @@ export async function createVault(
       requestedClass,
     ...uploads,
     async beginUpload(upload) {
-      if (upload.contentType !== caseEventKind.contentType) return uploads.beginUpload(upload);
-      throw new AttestryError("MALFORMED_REQUEST", "The vault uses this content type itself. Give another.");
+      checkNotReserved(upload.contentType);
+      return uploads.beginUpload(upload);
     },
     async commitUpload(id, statement, actor) {
       const object = await uploads.commitUpload(id, statement, actor);
       await finishFiling(id);
+      feedVehicles.prepare(object);
+      return object;
+    },
+    async storeFile(file) {
+      checkNotReserved(file.contentType);
+      const object = await storeFile(file);
       feedVehicles.prepare(object);
       return object;
     },
@@ -171,4 +181,9 @@ export async function createVault(
       await Promise.all([catalogue.close(), objects.close()]);
     },
   };
+}
+
+function checkNotReserved(contentType: string | undefined): void {
+  if (contentType === caseEventKind.contentType)
+    throw new AttestryError("MALFORMED_REQUEST", "The vault uses this content type itself. Give another.");
 }

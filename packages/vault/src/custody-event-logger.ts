@@ -16,27 +16,38 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock } from "@attestry/core/lock";
 import type { StatedFact } from "@attestry/core/map";
 import type { NotaryIssuer } from "@attestry/notary/internal/access";
-import { createJournal, type JournalEntry } from "@attestry/notary/internal/collections";
+import { createJournal, type JournalEntry, parseOwnStatement } from "@attestry/notary/internal/collections";
 import { checkWidths, readWidths } from "@attestry/platform/internal/sql";
 import type { Logger } from "pino";
 import type { CustodyRow, ObjectFacts } from "./catalogue/catalogue.ts";
 import { catalogueSchema } from "./catalogue/catalogue-schema.ts";
 import { createSalt } from "./event-cases.ts";
 import { discardCiphertext, type ObjectStore } from "./objects/object-store.ts";
-import { type CiphertextRef, eventFactsOf, labelFactOf, loggedSubjectOf } from "./state/custody-facts.ts";
+import {
+  type CiphertextRef,
+  eventFactsOf,
+  findStatedIndexes,
+  isEventStated,
+  labelFactOf,
+  loggedSubjectOf,
+} from "./state/custody-facts.ts";
 import { maxPendingEvents } from "./state/custody-history.ts";
 import { tryParseEvent } from "./state/derived-state.ts";
 import type { CatalogueWriter, ObjectReader, ProvedObject } from "./state/object-reader.ts";
 import type { Actor, UnfinishedEvent } from "./vault.ts";
 
-/** The first event of an upload that has a file name, and no seal yet. */
+/** The event that turns an upload into an object. */
 export interface FirstEvent {
   readonly identity: Pick<CustodyFacts, "objectId" | "contentHash" | "subject">;
   readonly ciphertext: CiphertextRef;
   readonly actor: Actor;
+  /** @param time that of the event */
   buildAct(time: number): CustodyAct;
-  readonly uploadSeal: string;
+  /** What it states besides the facts of every first event. */
+  readonly facts: readonly StatedFact[];
 }
+
+export type SignedFirstEvent = PendingEvent & Pick<CustodyRow, "event"> & { readonly uploadSeal: string };
 
 export interface CustodyEventLogger {
   /**
@@ -48,16 +59,12 @@ export interface CustodyEventLogger {
     actor: Actor,
     decide: (object: ProvedObject) => CustodyAct | undefined | Promise<CustodyAct | undefined>,
   ): Promise<ProvedObject>;
-  /** Records an object's first event, which turns its upload into the object. `buildAct` gets the event's time. */
-  logFirstEvent(
-    identity: Pick<CustodyFacts, "objectId" | "contentHash" | "subject">,
-    ciphertext: CiphertextRef,
-    actor: Actor,
-    buildAct: (time: number) => CustodyAct,
-    partFacts: readonly StatedFact[],
-  ): Promise<ProvedObject>;
-  /** As `logFirstEvent`, for uploads that no other writer knows. They share their transactions and their head. */
-  logFirstEvents(events: readonly FirstEvent[]): Promise<void>;
+  /** @throws CONFLICT_EXISTS if another event has stated one of its facts */
+  logFirstEvent(event: FirstEvent): Promise<ProvedObject>;
+  /** Signs the first event of an upload that has a file name and no seal yet, so that no other writer knows it. */
+  signFirstEvent(event: FirstEvent, uploadSeal: string): Promise<SignedFirstEvent>;
+  /** As `logFirstEvent`, with shared transactions and one head. Returns each event's entry, or its refusal. */
+  logFirstEvents(events: readonly SignedFirstEvent[]): Promise<(number | AttestryError)[]>;
   /** Completes the events that a crash or a failure left half done. One that fails is logged, and stays pending. */
   recover(): Promise<void>;
   /** As `recover`, but leaves the events that are not in the log, and rejects at the end if one has failed. */
@@ -119,9 +126,21 @@ export function createCustodyEventLogger({
     async withdraw(refused) {
       for (const { objectId, sequence } of refused) await catalogue.withdrawEvent(objectId, sequence);
     },
-    // The row is kept for the audit and the repair.
-    discard: async (invalidEvents) => void invalidEvents.map(({ objectId }) => reader.reportMismatch(objectId)),
+    async discard(invalidEvents) {
+      for (const event of invalidEvents)
+        if (await wasOvertaken(event)) await catalogue.withdrawEvent(event.objectId, 0);
+        else reader.reportMismatch(event.objectId); // the row is kept for the audit and the repair
+    },
   });
+
+  /** Whether a crash left this first event pending, and a repeated upload has since stored the same file. */
+  async function wasOvertaken(pendingEvent: PendingEvent): Promise<boolean> {
+    const { objectId, sequence } = pendingEvent;
+    const { facts = [] } = parseOwnStatement(issuer.notaryState, pendingEvent) ?? {};
+    if (sequence !== 0 || !isEventStated(objectId, 0, facts)) return false;
+    const { object: newestEvent } = await findStatedIndexes(issuer.notaryState, objectId);
+    return newestEvent === undefined && (await issuer.notaryState.compareFacts(facts)) === "others";
+  }
 
   async function requireObject(objectId: string): Promise<ProvedObject> {
     const object = await reader.readObject(objectId);
@@ -151,20 +170,24 @@ export function createCustodyEventLogger({
     if (event === undefined || (await reader.mayBePending(event))) await journal.resume(toPendingEvent(row));
   }
 
+  async function signEvent(event: CustodyEvent, ciphertext?: CiphertextRef, furtherFacts: readonly StatedFact[] = []) {
+    const { objectId, sequence } = event;
+    const subject = loggedSubjectOf(event);
+    await checkEventFits(event);
+    const bytes = encodeCustodyEvent(event);
+    const facts = [...eventFactsOf(objectId, sequence, ciphertext), ...furtherFacts];
+    const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
+    return { objectId, sequence, event: bytes, statement, facts };
+  }
+
   /** Records the event. If another event already has its place, completes that one instead and returns undefined. */
   async function addEvent(
     event: CustodyEvent,
     ciphertext?: CiphertextRef,
-    partFacts: readonly StatedFact[] = [],
+    furtherFacts?: readonly StatedFact[],
   ): Promise<ProvedObject | undefined> {
     const { objectId, sequence } = event;
-    await checkEventFits(event);
-    const bytes = encodeCustodyEvent(event);
-    const facts = [...eventFactsOf(objectId, sequence, ciphertext), ...partFacts];
-    if (sequence === 0 && (await catalogue.readLabel(objectId, "file")).length > 0) facts.push(labelFactOf(objectId));
-    const subject = loggedSubjectOf(event);
-    const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
-    const row = { objectId, sequence, event: bytes, statement };
+    const { facts, ...row } = await signEvent(event, ciphertext, furtherFacts);
     if (await catalogue.addEvent(row).then(() => true, fallbackIf(hasCode("CONFLICT_EXISTS"), false))) {
       await journal.record({ ...toPendingEvent(row), facts });
       return requireObject(objectId);
@@ -196,16 +219,10 @@ export function createCustodyEventLogger({
     salt: new Uint8Array(randomBytes(16)),
   });
 
-  async function signFirstEvent({ identity, ciphertext, actor, buildAct, uploadSeal }: FirstEvent) {
-    const { objectId, subject } = identity;
-    await reader.histories.readObject(subject, objectId); // throws now if the object would be unreadable
+  async function buildFirstEvent({ identity, actor, buildAct }: FirstEvent): Promise<CustodyEvent> {
+    await reader.histories.readObject(identity.subject, identity.objectId); // throws now if the object would be unreadable
     const baseFields = commonFields(actor);
-    const event = { ...identity, sequence: 0, ...baseFields, ...buildAct(baseFields.time) };
-    await checkEventFits(event);
-    const bytes = encodeCustodyEvent(event);
-    const facts = [...eventFactsOf(objectId, 0, ciphertext), labelFactOf(objectId)];
-    const statement = await issuer.sign(bytes, { contentType: custodyContentType, subject, facts });
-    return { objectId, sequence: 0, event: bytes, body: bytes, statement, facts, uploadSeal };
+    return { ...identity, sequence: 0, ...baseFields, ...buildAct(baseFields.time) };
   }
 
   return {
@@ -231,26 +248,27 @@ export function createCustodyEventLogger({
         }
       }),
 
-    logFirstEvent: (identity, ciphertext, actor, buildAct, partFacts) =>
-      lock.run([identity.objectId], async () => {
-        await reader.histories.readObject(identity.subject, identity.objectId); // throws now if the object would be unreadable
-        const baseFields = commonFields(actor);
-        return (
-          (await addEvent(
-            { ...identity, sequence: 0, ...baseFields, ...buildAct(baseFields.time) },
-            ciphertext,
-            partFacts,
-          )) ?? requireObject(identity.objectId)
-        );
-      }),
+    logFirstEvent(first) {
+      const { objectId } = first.identity;
+      return lock.run([objectId], async () => {
+        const labelFacts = (await catalogue.readLabel(objectId, "file")).length > 0 ? [labelFactOf(objectId)] : [];
+        const object = await addEvent(await buildFirstEvent(first), first.ciphertext, [...first.facts, ...labelFacts]);
+        return object ?? requireObject(objectId);
+      });
+    },
+
+    async signFirstEvent(first, uploadSeal) {
+      const facts = [...first.facts, labelFactOf(first.identity.objectId)];
+      const signed = await signEvent(await buildFirstEvent(first), first.ciphertext, facts);
+      return { ...signed, body: signed.event, uploadSeal };
+    },
 
     logFirstEvents: (events) =>
       lock.run(
-        events.map(({ identity }) => identity.objectId),
+        events.map(({ objectId }) => objectId),
         async () => {
-          const pendingEvents = await Promise.all(events.map(signFirstEvent));
-          await catalogue.addFirstEvents(pendingEvents);
-          await journal.recordAll(pendingEvents);
+          await catalogue.addFirstEvents(events);
+          return journal.recordAll(events);
         },
       ),
 

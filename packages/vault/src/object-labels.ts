@@ -197,7 +197,19 @@ export function createLabelStore({ catalogue, reader, uploadReader, keys }: Labe
   };
 }
 
-export function encryptLabelPart(dataKey: Uint8Array, id: string, part: string, value: unknown): Uint8Array {
+/** The parts of a new upload's label, as `addLabel` would store them. */
+export function encryptFileLabel(
+  dataKey: Uint8Array,
+  id: string,
+  file: NonNullable<ObjectLabel["file"]>,
+): Record<string, Uint8Array> {
+  const parts = { file, ...(file.modifiedAt && { [dayPartNameOf(file.modifiedAt)]: file.modifiedAt }) };
+  return Object.fromEntries(
+    Object.entries(parts).map(([part, value]) => [part, encryptLabelPart(dataKey, id, part, value)]),
+  );
+}
+
+function encryptLabelPart(dataKey: Uint8Array, id: string, part: string, value: unknown): Uint8Array {
   return encryptLabel(dataKey, id, encodeUtf8(JSON.stringify({ [part]: value })));
 }
 

@@ -1,27 +1,12 @@
-/**
- * Stores papers, which the notary has whole in its memory, and signs itself. They need none of an upload's locks, and
- * those that arrive together share each transaction, each sync of a folder and each head of the log.
- *
- * A group goes through an upload's states, so recovery, the sweep, the audit and backups need nothing of their own:
- * 1. The uploads' rows keep the sweep from the ciphertext. They have no seal, so nobody can resume or commit them.
- * 2. The ciphertext becomes durable, and then the statements are logged.
- * 3. The rows get their seals together with their pending events. From here on, a crash is completed by recovery.
- * 4. The events are logged, and the uploads become objects.
- */
+/** Stores papers, which the notary has whole in its memory, and signs itself. Those that arrive together form a group. */
 import { AttestryError, equalBytes, parseStatement, sha256 } from "@attestry/core";
 import { batchCalls } from "@attestry/platform/internal/system";
-import type { UploadContent, UploadRow } from "./catalogue/catalogue.ts";
-import { checkActor, type FirstEvent } from "./custody-event-logger.ts";
-import { segmentCapacity, segmentStart } from "./format/segment-geometry.ts";
-import { createSegmentStream, newDataKey, type SegmentStream } from "./format/segment-stream.ts";
-import { wrapperIdOf } from "./keys/key-wrapper.ts";
-import { encryptLabelPart } from "./object-labels.ts";
-import { newObjectId } from "./objects/object-store.ts";
-import { writeObjects } from "./objects/write-objects.ts";
-import { defaultRecordClass, retentionEndFor } from "./retention.ts";
+import { type CompleteRow, toFirstEvent } from "./commit-upload.ts";
+import { checkActor, type SignedFirstEvent } from "./custody-event-logger.ts";
+import { checkNewUpload } from "./upload-rows.ts";
 import type { NewPaper } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
-import { keepKeysCurrent, removeUpload } from "./vault-uploads.ts";
+import { discardUploads, maxGroupSize, writeWholeUploads } from "./whole-uploads.ts";
 
 interface SignedPaper extends NewPaper {
   readonly hash: Uint8Array;
@@ -29,16 +14,7 @@ interface SignedPaper extends NewPaper {
   readonly statement: Uint8Array | number;
 }
 
-interface PaperUpload {
-  readonly paper: SignedPaper;
-  readonly row: UploadRow & { readonly content: UploadContent };
-  readonly dataKey: Uint8Array;
-  readonly stream: SegmentStream;
-}
-
 const contentType = "message/rfc822";
-/** A clerk's paper waits for one group at most, and then for its own. */
-const maxGroupSize = 128;
 
 /** Returns the function that stores a paper, as `Vault.storePaper`. */
 export function createPaperStore(deps: VaultDeps): (paper: NewPaper) => Promise<string> {
@@ -48,6 +24,7 @@ export function createPaperStore(deps: VaultDeps): (paper: NewPaper) => Promise<
   }, maxGroupSize);
   return async (paper) => {
     checkActor(paper.actor);
+    checkNewUpload(deps, { who: paper.actor.who });
     return store(await signPaper(deps, paper));
   };
 }
@@ -63,46 +40,6 @@ async function signPaper({ issuer }: VaultDeps, paper: NewPaper): Promise<Signed
   return { ...paper, statement: entryIndex, hash: digest };
 }
 
-function countSegments(size: number): number {
-  let count = 1;
-  while (segmentStart(count) < size) count += 1;
-  return count;
-}
-
-function* encryptSegments({ paper, row, stream }: PaperUpload): Generator<Uint8Array> {
-  for (let index = 0; index < row.content.segments; index++) {
-    const plaintext = paper.message.subarray(segmentStart(index), segmentStart(index) + segmentCapacity(index));
-    const segment = stream.encryptSegment(index, plaintext, index === row.content.segments - 1);
-    yield segment;
-    (segment.buffer as ArrayBuffer).transfer(0); // frees it: such buffers would otherwise cause most collections of garbage
-  }
-}
-
-async function createUpload({ keys, clock }: VaultDeps, paper: SignedPaper, dataKey: Uint8Array): Promise<PaperUpload> {
-  const id = newObjectId();
-  const stream = createSegmentStream(dataKey, id);
-  const wrappedKey = await keys.wrap(dataKey, id);
-  const size = paper.message.length;
-  const now = clock();
-  const row = {
-    id,
-    header: stream.header,
-    wrappedKey,
-    wrapperId: wrapperIdOf(wrappedKey),
-    storageId: id,
-    recordClass: defaultRecordClass,
-    contentType,
-    declaredSize: size,
-    metadata: "",
-    who: paper.actor.who,
-    createdAt: now,
-    touchedAt: now,
-    tail: undefined,
-    content: { hash: paper.hash, size, segments: countSegments(size) },
-  };
-  return { paper, row, dataKey, stream };
-}
-
 /** Returns each paper's entry. */
 async function registerStatements({ issuer }: VaultDeps, papers: readonly SignedPaper[]): Promise<number[]> {
   const statements = papers.flatMap(({ statement }) => (typeof statement === "number" ? [] : [statement]));
@@ -115,50 +52,42 @@ async function registerStatements({ issuer }: VaultDeps, papers: readonly Signed
   });
 }
 
-async function toFirstEvent(deps: VaultDeps, { paper, row }: PaperUpload, entryIndex: number): Promise<FirstEvent> {
-  const { subject } = paper.claims;
-  // An exhibit would need its class's retention, and the links to its sidecars.
+async function signPaperEvent(
+  deps: VaultDeps,
+  { claims: { subject }, actor }: SignedPaper,
+  row: CompleteRow,
+  entryIndex: number,
+): Promise<SignedFirstEvent> {
+  // An exhibit would need the links to its sidecars.
   if (!(await deps.papers.isPaper({ subject, entryIndex })))
     throw new AttestryError("FATAL_INTERNAL", "Only a register's paper can be stored without an upload.");
-  const { id: objectId, recordClass, content } = row;
-  const { hash: contentHash, size, segments } = content;
-  return {
-    identity: { objectId, contentHash, subject },
-    ciphertext: row,
-    actor: paper.actor,
-    buildAct: (time) => ({ action: "stored", size, segments, recordClass, contentType, retainUntil: time, entryIndex }),
-    uploadSeal: await deps.uploadReader.seal(row),
-  };
+  const event = toFirstEvent(deps, { row, subject, entryIndex, actor, isPaper: true, facts: [] });
+  return deps.eventLogger.signFirstEvent(event, await deps.uploadReader.seal(row));
 }
 
 async function storeGroup(deps: VaultDeps, papers: readonly SignedPaper[]): Promise<string[]> {
-  const { catalogue, objects, eventLogger } = deps;
-  retentionEndFor(deps.recordClasses(), defaultRecordClass, 0); // refuses a class that does not exist
-  await deps.checkKeyCurrent?.();
-  const dataKeys = papers.map(() => newDataKey());
-  let uploads: PaperUpload[] = [];
+  const rows = await writeWholeUploads(
+    deps,
+    papers.map(({ message, hash, name, actor }) => ({
+      content: message,
+      hash,
+      file: { name },
+      who: actor.who,
+      contentType,
+    })),
+  );
   try {
-    uploads = await Promise.all(papers.map((paper, index) => createUpload(deps, paper, dataKeys[index] as Uint8Array)));
-    await catalogue.addLabelledUploads(
-      uploads.map(({ paper, row, dataKey }) => ({
-        upload: row,
-        fileLabel: encryptLabelPart(dataKey, row.id, "file", { name: paper.name }),
-      })),
-    );
-    await keepKeysCurrent(deps, uploads);
-    await writeObjects(
-      objects,
-      uploads.map((upload) => ({ id: upload.row.id, segments: encryptSegments(upload) })),
-    );
     const indexes = await registerStatements(deps, papers);
-    await eventLogger.logFirstEvents(
-      await Promise.all(uploads.map((upload, position) => toFirstEvent(deps, upload, indexes[position] as number))),
+    const events = await Promise.all(
+      papers.map((paper, position) =>
+        signPaperEvent(deps, paper, rows[position] as CompleteRow, indexes[position] as number),
+      ),
     );
-    return uploads.map(({ row }) => row.id);
+    const refusal = (await deps.eventLogger.logFirstEvents(events)).find((result) => typeof result !== "number");
+    if (refusal !== undefined) throw refusal;
+    return rows.map(({ id }) => id);
   } catch (error) {
-    await Promise.allSettled(uploads.map(({ row }) => removeUpload(deps, row))); // harmless: clean-up; the sweep removes the rest
+    await discardUploads(deps, rows);
     throw error;
-  } finally {
-    for (const dataKey of dataKeys) dataKey.fill(0);
   }
 }

@@ -3,28 +3,17 @@
  * statement is registered. An upload can be resumed after a lost connection, and after a crash of either side.
  */
 
-import {
-  AttestryError,
-  type CustodyAct,
-  checkCustodyText,
-  equalBytes,
-  isAttestryError,
-  parseStatement,
-  type Statement,
-} from "@attestry/core";
-import type { UploadRow, WrappedDataKey } from "./catalogue/catalogue.ts";
-import { checkActor } from "./custody-event-logger.ts";
+import { AttestryError } from "@attestry/core";
+import type { UploadRow } from "./catalogue/catalogue.ts";
+import { type CommitDeps, commitUpload } from "./commit-upload.ts";
 import { maxObjectSize } from "./format/segment-geometry.ts";
-import { createSegmentStream, newDataKey } from "./format/segment-stream.ts";
-import { wrapperIdOf } from "./keys/key-wrapper.ts";
+import { newDataKey } from "./format/segment-stream.ts";
 import { toVaultObject } from "./object-lookup.ts";
-import { checkObjectId, discardCiphertext, newObjectId } from "./objects/object-store.ts";
-import { defaultRecordClass, retentionEndFor } from "./retention.ts";
-import type { SidecarLinks } from "./sidecar-links.ts";
-import type { ProvedObject } from "./state/object-reader.ts";
+import { checkObjectId } from "./objects/object-store.ts";
 import { createUploadLocks, type UploadLocks, type UploadWriteContext } from "./upload-locks.ts";
+import { checkNewUpload, createUploadRow, keepKeysCurrent, removeUpload } from "./upload-rows.ts";
 import { wrongOffsetError } from "./upload-session.ts";
-import type { Actor, BeginUploadOptions, CompleteUpload, Upload, Vault } from "./vault.ts";
+import type { BeginUploadOptions, CompleteUpload, Upload, Vault } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 import { createSegmentBufferPool } from "./write-window.ts";
 
@@ -43,9 +32,7 @@ export type Uploads = Pick<
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
 
-const maxMetadataLength = 16_384;
-
-export function createUploads(deps: VaultDeps, sidecarLinks: SidecarLinks): Uploads {
+export function createUploads(deps: CommitDeps): Uploads {
   const { writesAtOnce, newMemory } = deps.objects;
   const locks = createUploadLocks({ ...deps, bufferPool: createSegmentBufferPool(writesAtOnce, newMemory) });
   const { catalogue, uploadReader } = deps;
@@ -122,7 +109,7 @@ export function createUploads(deps: VaultDeps, sidecarLinks: SidecarLinks): Uplo
     },
 
     commitUpload: async (id, statement, actor) =>
-      toVaultObject(await commitUpload({ ...deps, locks, sidecarLinks }, id, statement, actor)),
+      toVaultObject(await commitUpload({ ...deps, locks }, id, statement, actor)),
     wipe: locks.wipe,
   };
 }
@@ -157,157 +144,14 @@ async function beginUpload(
   deps: VaultDeps & { readonly locks: UploadLocks },
   options: BeginUploadOptions,
 ): Promise<Upload> {
-  const { catalogue, keys, locks, recordClasses, clock } = deps;
-  const { who, recordClass = defaultRecordClass, contentType, size, metadata = "" } = options;
-  checkCustodyText(who, "name");
-  if (contentType !== undefined) checkCustodyText(contentType, "content type");
-  retentionEndFor(recordClasses(), recordClass, 0); // refuses a class that does not exist
-  if (metadata.length > maxMetadataLength)
-    throw new AttestryError("POLICY_TOO_LARGE", "The upload's metadata is too long.");
-  if (size !== undefined && (!Number.isSafeInteger(size) || size < 0)) throw new AttestryError("MALFORMED_REQUEST");
-  if (size !== undefined && size > maxObjectSize) throw new AttestryError("POLICY_TOO_LARGE");
+  checkNewUpload(deps, options);
   await deps.checkKeyCurrent?.();
-  const id = newObjectId();
   const dataKey = newDataKey();
-  const { header } = createSegmentStream(dataKey, id);
-  const wrappedKey = await keys.wrap(dataKey, id);
-  const now = clock();
-  const row: UploadRow = {
-    id,
-    header,
-    wrappedKey,
-    wrapperId: wrapperIdOf(wrappedKey),
-    storageId: id,
-    recordClass,
-    contentType,
-    declaredSize: size,
-    metadata,
-    who,
-    createdAt: now,
-    touchedAt: now,
-    tail: undefined,
-    content: undefined,
-  };
-  await catalogue.addUpload({ ...row, seal: await deps.uploadReader.seal(row) });
+  const { row } = await createUploadRow(deps, options, dataKey);
+  await deps.catalogue.addUpload({ ...row, seal: await deps.uploadReader.seal(row) });
   await keepKeysCurrent(deps, [{ row, dataKey }]);
-  locks.addSession(row, dataKey);
+  deps.locks.addSession(row, dataKey);
   return toUpload(deps, row, 0);
-}
-
-/** A rotation that began while the rows were being added may have missed them, and may delete the key that wrapped them. */
-export async function keepKeysCurrent(
-  deps: VaultDeps,
-  uploads: readonly { readonly row: WrappedDataKey; readonly dataKey: Uint8Array }[],
-): Promise<void> {
-  const { catalogue, keys } = deps;
-  await deps.checkKeyCurrent?.();
-  for (const { row, dataKey } of uploads) {
-    if (keys.id === row.wrapperId) continue;
-    const wrappedKey = await keys.wrap(dataKey, row.id);
-    const wrapperId = wrapperIdOf(wrappedKey);
-    if (await catalogue.replaceKey(row, wrappedKey, wrapperId))
-      await keepKeysCurrent(deps, [{ row: { id: row.id, wrappedKey, wrapperId }, dataKey }]);
-  }
-}
-
-/** Removes the row first: leftover segments are cleaned up later, but a leftover row would be resumed. */
-export async function removeUpload({ catalogue, objects }: VaultDeps, { id, storageId }: UploadRow): Promise<boolean> {
-  if ((await catalogue.readEvents(id)).length > 0) return false; // the upload is about to become an object
-  await catalogue.removeUpload(id);
-  await discardCiphertext(objects, storageId);
-  await catalogue.removeLabel(id);
-  return true;
-}
-
-async function commitUpload(
-  deps: VaultDeps & { readonly locks: UploadLocks; readonly sidecarLinks: SidecarLinks },
-  id: string,
-  statement: Uint8Array | { readonly entryIndex: number },
-  actor: Actor,
-): Promise<ProvedObject> {
-  checkObjectId(id);
-  checkActor(actor);
-  const { reader, locks, eventLogger, recordClasses } = deps;
-  const findCommitted = async (): Promise<ProvedObject | undefined> => {
-    const object = await reader.readObject(id);
-    if (object === undefined) return undefined;
-    // A recorder repeats its commit to learn whether the object is still here. Its certificate may have expired since.
-    const isRepeat =
-      statement instanceof Uint8Array &&
-      equalBytes(parseStatement(statement).entry, (await statementAt(deps.notary, object.entryIndex)).entry);
-    if (!isRepeat) await registerStatement(deps, statement, object.contentHash);
-    return requireContent(deps, object);
-  };
-  try {
-    return (
-      (await findCommitted()) ??
-      (await locks.withLock(id, async (row) => {
-        const { content, recordClass, contentType, storageId, header } = await deps.uploadReader.prove(row);
-        if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
-        retentionEndFor(recordClasses(), recordClass, 0); // a record class that no longer exists is refused before anything is registered
-        const { index: entryIndex, subject } = await registerStatement(deps, statement, content.hash);
-        const { hash: contentHash, size, segments } = content;
-        const file = { id, subject, contentHash, contentType, size, entryIndex, storedAt: deps.now() };
-        await deps.issuer.notaryState.log.refresh();
-        const isPaper = await deps.papers.isPaper(file);
-        const buildAct = (time: number): CustodyAct => {
-          const retainUntil = isPaper ? time : retentionEndFor(recordClasses(), recordClass, time);
-          return { action: "stored", size, segments, recordClass, contentType, retainUntil, entryIndex };
-        };
-        return deps.sidecarLinks.storeLinked(file, (facts) =>
-          eventLogger.logFirstEvent(
-            { objectId: id, contentHash, subject },
-            { storageId, header },
-            actor,
-            buildAct,
-            facts,
-          ),
-        );
-      }))
-    );
-  } catch (error) {
-    const object = isAttestryError(error) && error.code === "NOT_FOUND" ? await findCommitted() : undefined;
-    if (object === undefined) throw error;
-    return object; // the upload became an object between the two queries
-  }
-}
-
-/**
- * A restore may bring back an object without its content. Its sender must then upload its copy again, and not delete it.
- * @throws NOT_FOUND
- */
-async function requireContent({ objects, reader }: VaultDeps, object: ProvedObject): Promise<ProvedObject> {
-  // A restore destroys the key of an object that was erased after its snapshot.
-  const isErased = ({ state, wrappedKey }: ProvedObject): boolean => state === "erased" || wrappedKey.length === 0;
-  if (isErased(object) || (await objects.stat(object.storageId))?.sealed !== undefined) return object;
-  const current = await reader.readObject(object.id); // an erasure may just have removed the content
-  if (current !== undefined && isErased(current)) return current;
-  throw new AttestryError("NOT_FOUND", "The notary has lost this file's content. Upload it again.");
-}
-
-/**
- * Registers the statement, or looks up its entry, and checks that it is about that content.
- * @throws VERIFY_DIGEST; the log's refusals
- */
-async function registerStatement(
-  { notary }: VaultDeps,
-  statement: Uint8Array | { readonly entryIndex: number },
-  hash: Uint8Array,
-): Promise<{ readonly index: number; readonly subject: string }> {
-  const isSigned = statement instanceof Uint8Array;
-  const { digest, subject } = isSigned ? parseStatement(statement) : await statementAt(notary, statement.entryIndex);
-  if (!equalBytes(digest, hash)) throw new AttestryError("VERIFY_DIGEST");
-  if (!isSigned) return { index: statement.entryIndex, subject };
-  const [outcome] = (await notary.register([statement])).outcomes;
-  if (outcome === undefined) throw new AttestryError("FATAL_INTERNAL");
-  if ("error" in outcome) throw outcome.error;
-  return { index: outcome.index, subject };
-}
-
-async function statementAt(notary: VaultDeps["notary"], index: number): Promise<Statement> {
-  await notary.entry(index); // NOT_FOUND beyond the log's end
-  await notary.state.refresh();
-  return (await notary.state.readEntry(index)).statement;
 }
 
 function toUpload({ uploadTtlMs }: VaultDeps, row: UploadRow, offset: number): Upload {

@@ -5,6 +5,7 @@
  */
 
 import type { CustodyAct } from "@attestry/core";
+import type { ObjectLabel } from "@attestry/core/client";
 import type { EarlierIssuer, EventKind, Permission, Principal } from "@attestry/notary/internal/access";
 import type { ObjectFacts, ObjectQuery, UploadContent } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
@@ -54,6 +55,17 @@ export interface BeginUploadOptions {
   readonly size?: number | undefined;
   /** Metadata for the caller, returned with the upload; never in the log. */
   readonly metadata?: string | undefined;
+}
+
+/** A signed statement, or the index of a registered one. `recordClass` overrides that of the upload. */
+export type StatementRef = Uint8Array | { readonly entryIndex: number; readonly recordClass?: string | undefined };
+
+/** A file that is whole in memory, and whose statement is in the log. */
+export interface SmallFile extends Pick<BeginUploadOptions, "recordClass" | "contentType"> {
+  readonly content: Uint8Array;
+  readonly file: NonNullable<ObjectLabel["file"]>;
+  readonly entryIndex: number;
+  readonly actor: Actor;
 }
 
 /** The state of an upload. Its `id` becomes the object's. */
@@ -265,16 +277,15 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
 
   /**
    * Binds a complete upload to a signed statement about the same content, and makes it visible: registers the
-   * statement, then the custody event. Repeated, it returns the same object.
-   * @param statement a signed statement, or the index of a registered one
+   * statement, then the custody event. Repeated, it returns the same object. If the upload repeats an earlier one, it is
+   * removed, and the earlier object is returned, which has another id.
    * @throws VERIFY_DIGEST when the statement is about other content, CONFLICT_UPLOAD when the upload is not complete,
    *   NOT_FOUND when the object's content is lost, and the errors of `Notary.register` for refused statements
    */
-  commitUpload(
-    uploadId: string,
-    statement: Uint8Array | { readonly entryIndex: number },
-    actor: Actor,
-  ): Promise<VaultObject>;
+  commitUpload(uploadId: string, statement: StatementRef, actor: Actor): Promise<VaultObject>;
+
+  /** Uploads, labels and commits a file in one call. Calls that overlap share their writes. @throws as those steps */
+  storeFile(file: SmallFile): Promise<VaultObject>;
 
   /**
    * Registers and stores a register's paper in one call, and returns its object's id. Calls that overlap share their

@@ -199,7 +199,7 @@ export function testCatalogue(driver: string, createFixture: (t: TestContext) =>
     const uploads = Array.from({ length: 70 }, () => sampleUpload());
     const { id, wrappedKey } = uploads.at(-1) as UploadRow;
     const fileLabel = bytes(50);
-    await catalogue.addLabelledUploads(uploads.map((upload) => ({ upload, fileLabel })));
+    await catalogue.addLabelledUploads(uploads.map((upload) => ({ upload, label: { file: fileLabel } })));
     assert.deepEqual(await catalogue.readLabel(id, "file"), [fileLabel]);
     const eventOf = ({ id }: UploadRow) => ({
       objectId: id,

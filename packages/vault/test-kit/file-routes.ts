@@ -61,7 +61,7 @@ export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
     ...["DELETE", "GET", "HEAD", "PATCH"].map((method) => `${method} /v1/uploads/:id`),
     ...["POST applications/:application/documents", "POST records/:number/rescans", "POST scans"].map(inRegister),
     "POST /v1/uploads/:id/store",
-    "POST /v1/uploads/earlier",
+    ...["POST /v1/uploads/earlier", "POST /v1/uploads/earlier/batch", "POST /v1/uploads/batch"],
     "POST /v1/feeds/:feed/exports",
   ],
   "reads no file": [

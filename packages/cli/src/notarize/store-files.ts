@@ -245,7 +245,7 @@ async function finishUpload({ file, options, connection }: StoreJob, upload: Upl
   if (object.hash !== encodeHex(digest)) throw createRefusalError(`It has stored another file than ${file.path}.`);
 
   const { statement: _sent, ...entryFields } = entry;
-  const storedEntry = { ...entryFields, stored: encodeHex(digest) };
+  const storedEntry = { ...entryFields, id: object.id, stored: encodeHex(digest) };
   if (object.state === "erased") {
     journal.save({ ...storedEntry, isErased: true });
     return toFailedOutcome(erasedError(file.path), digest);
@@ -254,7 +254,7 @@ async function finishUpload({ file, options, connection }: StoreJob, upload: Upl
   const index = object.entryIndex;
   if (reusesProof) {
     journal.save(storedEntry);
-    return { status: "notarized", proofPath: proofPathFor(file, out), digest, index, object: entry.id };
+    return { status: "notarized", proofPath: proofPathFor(file, out), digest, index, object: object.id };
   }
   const proof = await withRetries(() => connection.notary.proofFile(index));
   await checkServedProof(proof, { digest }, await connection.readLog(), file.path);
@@ -262,7 +262,7 @@ async function finishUpload({ file, options, connection }: StoreJob, upload: Upl
   const outcome = writeProof(file, out, digest, { index, proof }, { keepsOtherProof });
   if (outcome.status === "failed") return outcome;
   journal.save(storedEntry);
-  return withNotes({ ...outcome, object: entry.id }, notes);
+  return withNotes({ ...outcome, object: object.id }, notes);
 }
 
 /** The journal's entry for this file. If the file changed since, the entry is removed and its upload cancelled. */

@@ -4,6 +4,9 @@ import { AttestryError, isAttestryError } from "../errors.ts";
 import type { VaultObject } from "./api-types.ts";
 import type { NewUpload, UploadState, VaultClient } from "./vault-client.ts";
 
+/** The most files in one call of `storeBatch` or `findEarlierUploadsBatch`. */
+export const maxBatchFiles = 128;
+
 export interface ResumableContent extends PauseOptions {
   /** Saved by an earlier run: its upload, and the statement if it may have sent one. */
   readonly uploadId?: string | undefined;

@@ -19,7 +19,7 @@ import type {
   VaultObject,
 } from "./api-types.ts";
 import { createDamagedFileError } from "./damaged-file.ts";
-import { createSend, createStreamingSend, type HttpOptions } from "./http.ts";
+import { createSend, createStreamingSend, type HttpOptions, isErrorCode, type Send } from "./http.ts";
 import { checkAgreement, getJson, getList, postJson, readJson, toSearchParams } from "./json-requests.ts";
 import { type RedactionRequest, readRedactionProgress } from "./read-redaction-progress.ts";
 
@@ -35,6 +35,20 @@ export interface NewUpload {
   readonly size: number;
   readonly contentType?: string;
   readonly recordClass?: string;
+}
+
+/** Small files whose statements are in the log. They may have 5 MiB together. */
+export interface FileBatch {
+  readonly files: readonly {
+    readonly content: Uint8Array;
+    readonly entryIndex: number;
+    readonly file: NonNullable<ObjectLabel["file"]>;
+    readonly contentType?: string | undefined;
+  }[];
+  readonly purpose: string;
+  readonly recordClass?: string | undefined;
+  /** Also stores content that was erased. */
+  readonly revive?: boolean | undefined;
 }
 
 export interface ObjectQuery {
@@ -122,7 +136,14 @@ export interface VaultClient {
   stopDisposal(ref: string, purpose: string): Promise<VaultObject>;
   /** What became of earlier uploads of the content with this SHA-256, in hexadecimal. */
   findEarlierUploads(sha256: string): Promise<EarlierUploads>;
-  /** Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. */
+  /** As `findEarlierUploads`, with an answer or a refusal for each hash. */
+  findEarlierUploadsBatch(sha256: readonly string[]): Promise<(EarlierUploads | AttestryError)[]>;
+  /** Returns each file's object or refusal. Safe to repeat. */
+  storeBatch(batch: FileBatch): Promise<(VaultObject | AttestryError)[]>;
+  /**
+   * Turns a complete upload into an object, with a signed statement about its content. Safe to repeat. If the upload
+   * repeats an earlier one, it returns that one's object.
+   */
   commit(id: string, statement: Uint8Array, purpose: string): Promise<VaultObject>;
   /**
    * Turns a complete, labeled upload into an object without a signing key, and certifies nothing (role creator or
@@ -246,13 +267,13 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       postJson(send, "/v1/cases/holds", { number, order, purpose, release: true }),
     approveDisposal: (ref, purpose) => postAction(ref, "disposal", { purpose }),
     stopDisposal: (ref, purpose) => postJson(send, objectPath(ref, "/disposal"), { purpose, takeBack: true }),
-    findEarlierUploads: (sha256) =>
-      postJson(
-        send,
-        "/v1/uploads/earlier",
-        { sha256 },
-        { objects: v.array(v.object({ id: v.string() })), isErased: v.boolean() },
-      ),
+    findEarlierUploads: (sha256) => postJson(send, "/v1/uploads/earlier", { sha256 }, membersOfEarlierUploads()),
+    findEarlierUploadsBatch: (sha256) =>
+      postBatch(send, "/v1/uploads/earlier/batch", { sha256 }, sha256.length, membersOfEarlierUploads()),
+    storeBatch({ files, ...options }) {
+      const body = { ...options, files: files.map((file) => ({ ...file, content: encodeBase64(file.content) })) };
+      return postBatch(send, "/v1/uploads/batch", body, files.length, membersOfVaultObject());
+    },
     async commit(id, statement, purpose): Promise<VaultObject> {
       const path = `/v1/uploads/${id}/commit?${new URLSearchParams({ purpose })}`;
       const response = await send({ path, method: "POST", body: statement, contentType: "application/cose" });
@@ -305,6 +326,32 @@ export function createVaultClient(options: HttpOptions): VaultClient {
     rotate: (options = {}) => postJson(send, "/v1/vault/keys/rotate", options),
     sweep: () => postJson(send, "/v1/vault/sweep", {}),
   };
+}
+
+const membersOfEarlierUploads = (): v.ObjectEntries => ({
+  objects: v.array(v.object({ id: v.string() })),
+  isErased: v.boolean(),
+});
+
+/** Sends a request about `count` items, which is answered with a value or a refusal for each. */
+async function postBatch<Value>(
+  send: Send,
+  path: string,
+  body: object,
+  count: number,
+  valueMembers: v.ObjectEntries,
+): Promise<(Value | AttestryError)[]> {
+  type Result = { readonly value: Value } | { readonly error: Readonly<Record<"code" | "detail", string>> };
+  const refusal = v.object({ code: v.string(), detail: v.string() });
+  const result = v.union([v.object({ value: v.object(valueMembers) }), v.object({ error: refusal })]);
+  const { results } = await postJson<{ results: Result[] }>(send, path, body, { results: v.array(result) });
+  checkAgreement("a batch", { "number of results": results.length === count });
+
+  return results.map((item) => {
+    if (!("error" in item)) return item.value;
+    const { code, detail } = item.error;
+    return new AttestryError(isErrorCode(code) ? code : "MALFORMED_REQUEST", detail);
+  });
 }
 
 function toUploadState({ headers }: Response): UploadState {

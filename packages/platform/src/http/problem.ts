@@ -41,6 +41,8 @@ const internalCodes: ReadonlySet<ErrorCode> = new Set([
   "UNAVAILABLE_STORAGE",
 ]);
 
+const fullDiskReason = "The server's disk is full. Nothing was lost. Ask its operator to make room.";
+
 export function toProblem(error: unknown): Problem {
   if (isAttestryError(error)) return fromAttestryError(error);
   const { statusCode = 500, code, message, validation } = (error ?? {}) as Partial<FastifyError>;
@@ -110,7 +112,8 @@ function fromAttestryError(error: AttestryError): Problem {
   const isHidden = internalCodes.has(error.code) || error.code.startsWith("FATAL_");
   const { retryAfter, answer: requiredStatus, reason, fault, names, numbers, day, details } = error.data;
   const status = typeof requiredStatus === "number" ? requiredStatus : undefined; // where a protocol requires a specific status
-  const publicReason = typeof reason === "string" ? reason : undefined; // the part of the message that is public
+  const storageReason = error.data["storage"] === "full" ? fullDiskReason : undefined;
+  const publicReason = typeof reason === "string" ? reason : storageReason; // the part of the message that is public
   const problem = createProblem(error.code, isHidden ? publicReason : error.message, status);
   // A comparison of dates has only the register's own words, and none of the dates.
   if (error.data["comparisons"] !== undefined) return { ...problem, data: error.data };

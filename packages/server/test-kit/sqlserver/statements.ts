@@ -219,7 +219,7 @@ async function catalogueStatements(made: Map<string, NamedStatement>): Promise<v
   } as const;
   const calls: Record<keyof typeof catalogue, () => Promise<unknown>> = {
     addUpload: () => catalogue.addUpload(upload),
-    addLabelledUploads: () => catalogue.addLabelledUploads([{ upload, fileLabel: key.wrappedKey }]),
+    addLabelledUploads: () => catalogue.addLabelledUploads([{ upload, label: { file: key.wrappedKey } }]),
     addFirstEvents: () =>
       catalogue.addFirstEvents([
         { objectId: id, sequence: 0, event: key.wrappedKey, statement: key.wrappedKey, uploadSeal: "s" },

@@ -159,8 +159,10 @@ export interface Catalogue {
 
   /** @throws CONFLICT_EXISTS when the id exists */
   addUpload(upload: UploadRow): Promise<void>;
-  /** Adds the uploads, each with the part `file` of its label, in one transaction. */
-  addLabelledUploads(uploads: readonly { readonly upload: UploadRow; readonly fileLabel: Uint8Array }[]): Promise<void>;
+  /** Adds the uploads, each with the parts of its label by their names, in one transaction. */
+  addLabelledUploads(
+    uploads: readonly { readonly upload: UploadRow; readonly label: Readonly<Record<string, Uint8Array>> }[],
+  ): Promise<void>;
   readUpload(id: string): Promise<UploadRow | undefined>;
   /**
    * Takes the lock, or renews it.

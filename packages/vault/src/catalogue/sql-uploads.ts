@@ -36,9 +36,13 @@ export function createSqlUploads({ db, dialect, transaction }: Tables<CatalogueT
     addLabelledUploads: (uploads) =>
       transaction(async (tx) => {
         const rows = uploads.map(({ upload }) => toUploadRow(upload));
-        const labels = uploads.map(({ upload, fileLabel }) => {
-          return { object_id: upload.id, part: "file", sealed: toBuffer(fileLabel) };
-        });
+        const labels = uploads.flatMap(({ upload, label }) =>
+          Object.entries(label).map(([part, ciphertext]) => ({
+            object_id: upload.id,
+            part,
+            sealed: toBuffer(ciphertext),
+          })),
+        );
         await insertRows(tx, "vault_upload", rows);
         await insertRows(tx, "vault_label", labels);
       }),

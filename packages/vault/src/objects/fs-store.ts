@@ -239,7 +239,7 @@ async function mapErrors<T>(operation: () => Promise<T>): Promise<T> {
     if (syscall === undefined) throw error;
     const isFull = code === "ENOSPC" || code === "EDQUOT" || code === "EFBIG";
     const message = `The vault's folder cannot be used: ${isFull ? "the disk is full" : (code ?? "unknown reason")}.`;
-    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause: error });
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { cause: error, data: isFull ? { storage: "full" } : {} });
   }
 }
 

@@ -7,7 +7,7 @@ import { Type } from "typebox";
 import type { Vault } from "../vault.ts";
 import { hashSchema, strict } from "./vault-schemas.ts";
 
-const earlierUploadsSchema = defineResource("EarlierUploads", "What became of earlier uploads of some content", {
+export const earlierUploadsSchema = defineResource("EarlierUploads", "What became of earlier uploads of some content", {
   objects: Type.Array(Type.Object({ id: Type.String(), entryIndex: uintSchema }), {
     description: "The objects that the caller has stored, and that are not erased",
   }),
@@ -29,7 +29,7 @@ export async function earlierUploadRoutes(app: FastifyInstance, { vault }: { rea
 }
 
 /** @param caller as custody events name the caller */
-async function findEarlierUploads(
+export async function findEarlierUploads(
   vault: Vault,
   hash: string,
   caller: string,

@@ -17,7 +17,7 @@ const name = Type.String({ minLength: 1, maxLength: 255 });
 const modifiedAt = Type.Optional(
   Type.String({ pattern: "^\\d{4}-\\d\\d-\\d\\dT[\\d:.]{8,18}Z$", description: "ISO 8601, in UTC" }),
 );
-const fileSchema = Type.Object(
+export const fileLabelSchema = Type.Object(
   {
     name,
     folder: Type.Optional(
@@ -43,7 +43,7 @@ const previewSchema = Type.Object(
   },
   strict,
 );
-const labelProperties = { file: Type.Optional(fileSchema), preview: Type.Optional(previewSchema) };
+const labelProperties = { file: Type.Optional(fileLabelSchema), preview: Type.Optional(previewSchema) };
 const labelSchema = defineResource(
   "ObjectLabel",
   "What tells objects apart in a list; it is private, and nothing of it is signed",

@@ -21,6 +21,8 @@ export interface UploadReader {
   /** @throws NOT_FOUND, UNAVAILABLE_MISMATCH */
   prove<Row extends UploadRow>(row: Row): Promise<Proved<Row>>;
   seal(row: UploadRow): Promise<string>;
+  /** Lets `find` return a row that this process has made itself, and is still storing without a seal. */
+  keepOwn(row: UploadRow): Disposable;
 }
 
 export function createUploadReader(
@@ -28,6 +30,8 @@ export function createUploadReader(
   issuer: Pick<NotaryIssuer, "seal" | "isSealed">,
   { reportMismatch }: Pick<ObjectReader, "reportMismatch">,
 ): UploadReader {
+  const ownRows = new Map<string, ProvedUpload>();
+
   async function prove<Row extends UploadRow>(row: Row): Promise<Proved<Row>> {
     if (row.seal === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
     if (!(await issuer.isSealed(uploadSealContentOf(row), row.seal))) throw reportMismatch(row.id, "upload");
@@ -38,7 +42,11 @@ export function createUploadReader(
     prove,
     async find(id) {
       const row = await catalogue.readUpload(id);
-      return row?.seal === undefined ? undefined : prove(row);
+      return row?.seal === undefined ? ownRows.get(id) : prove(row);
+    },
+    keepOwn(row) {
+      ownRows.set(row.id, row as ProvedUpload);
+      return { [Symbol.dispose]: () => void ownRows.delete(row.id) };
     },
     seal: (row) => issuer.seal(uploadSealContentOf(row)),
   };

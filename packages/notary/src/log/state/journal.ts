@@ -48,8 +48,8 @@ export interface Journal<P extends JournalEntry> {
   commit(batch: readonly P[]): Promise<(number | AttestryError)[]>;
   /** As `commit`, for an event that was never submitted: it is also withdrawn if the log accepts no entries at all. */
   record(pending: P): Promise<number>;
-  /** As `record`, for several events. The others are still applied if one is refused. */
-  recordAll(batch: readonly P[]): Promise<number[]>;
+  /** As `record`, for several events, with the results of `commit`. */
+  recordAll(batch: readonly P[]): Promise<(number | AttestryError)[]>;
   /** Those of the stored events that are in the log or can still count. The others are discarded. */
   filterResumable(stored: readonly P[]): Promise<P[]>;
   findEntryIndex(pending: P): Promise<number | undefined>;
@@ -108,23 +108,24 @@ export function createJournal<P extends JournalEntry>(deps: JournalDeps<P>): Jou
 
   const commit = async (batch: readonly P[]) => finish(batch, await register(batch));
 
-  async function recordAll(batch: readonly P[]): Promise<number[]> {
+  async function recordAll(batch: readonly P[]): Promise<(number | AttestryError)[]> {
     const results = await register(batch).catch((error: unknown) => {
       if (isAttestryError(error) && (error.code === "UNAVAILABLE_LOG" || error.code === "FATAL_CLOCK"))
         return batch.map(() => error);
       throw error;
     });
-    return (await finish(batch, results)).map((result) => {
-      if (typeof result !== "number") throw result;
-      return result;
-    });
+    return finish(batch, results);
   }
 
   return {
     commit,
     findEntryIndex,
     recordAll,
-    record: async (pending) => (await recordAll([pending]))[0] as number,
+    async record(pending) {
+      const [result] = await recordAll([pending]);
+      if (typeof result !== "number") throw result;
+      return result;
+    },
     async filterResumable(stored) {
       const resumable: P[] = [];
       const unsubmittable: P[] = [];

@@ -68,7 +68,8 @@ export function toStorageError(cause: unknown, folder?: string): unknown {
   else if (unavailableCodes.has(result & 0xff)) code = "UNAVAILABLE_STORAGE";
   const isAtStart = code === "UNAVAILABLE_STORAGE" && folder !== undefined;
   const message = isAtStart ? describeUnusable(`The data folder ${folder}`) : messages[code];
-  return new AttestryError(code, message, { cause, data: { sqlite: result } });
+  const isFull = result === 13 || (cause as NodeJS.ErrnoException).code === "ENOSPC";
+  return new AttestryError(code, message, { cause, data: { sqlite: result, ...(isFull && { storage: "full" }) } });
 }
 
 /** The error message for a folder or file that cannot be used at start-up. */

@@ -1,6 +1,7 @@
 /** Stored files, with their cases, holds, record classes and redacted copies. */
 import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
+import { createNotaryClient } from "@attestry/core/client";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
 import { secretArea } from "../../../../registers/test-kit/counter.ts";
@@ -37,6 +38,15 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
       "approve a disposal": async () => vault.approveDisposal(await newExhibitId(), purpose),
       "erase an exhibit": async () => vault.erase(await newExhibitId(), "Order 8", purpose),
       "ask about earlier uploads": async () => vault.findEarlierUploads((await uncounted(storeExhibit)).hash),
+      async "store a batch of small files"() {
+        const content = randomContent(20);
+        const statement = await server.statementOf(content, `exhibit ${newNumber()}`);
+        const [entry] = await uncounted(() => createNotaryClient(contact).register([statement]));
+        const entryIndex = entry !== undefined && "index" in entry ? entry.index : assert.fail();
+        await vault.findEarlierUploadsBatch([encodeHex(sha256(content))]);
+        const files = [{ content, entryIndex, file: { name: "scan.tif" } }];
+        assert.ok(!((await vault.storeBatch({ files, purpose }))[0] instanceof Error));
+      },
       async "look at an upload, and cancel it"() {
         const id = await uncounted(() => vault.beginUpload({ size: 10 }));
         await vault.upload(id);
