@@ -3,8 +3,6 @@
  * at this, so it imports no reader.
  */
 
-export const trackViewFormats = { 1: "attestry-track/1", 2: "attestry-track/2" } as const;
-
 /** Each is the extension that is appended to the source's name. */
 export const trackViewKinds = ["csv", "svg"] as const;
 export type TrackViewKind = (typeof trackViewKinds)[number];

@@ -46,6 +46,7 @@ export const formatsByIdentifier: Readonly<Record<string, SignedFormat | `none: 
   "application/vnd.attestry.paper": "QR code",
   "attestry-track/1": "none: nobody signs it, and another number is incomplete (track.md)",
   "attestry-track/2": "none: as for version 1",
+  "attestry-track/3": "none: as for version 1",
   "attestry-guard-report/1": "none: a verdict rests only on its hash",
   "application/vnd.attestry.succession+json": "none: a verifier does not read its content",
   "application/vnd.attestry.register-outdated": "none: a verifier reads only its statement (standing.md)",

@@ -71,7 +71,7 @@ test("a table or map has the verdict of its source, and none that is edited is v
     assert.equal((await judge(edit(view, "47.500977", "47.600977"))).verdict, "altered");
     assert.equal((await judge(edit(view, "bus%204402", "bus%204403"))).verdict, "altered");
     assert.equal((await judge(edit(view, "track/1", "track/2"))).verdict, "altered");
-    assert.equal((await judge(edit(view, "track/1", "track/3"))).reason?.code, "UNSUPPORTED_FORMAT");
+    assert.equal((await judge(edit(view, "track/1", "track/4"))).reason?.code, "UNSUPPORTED_FORMAT");
     assert.equal((await judge(edit(view, "attestry", "other"))).verdict, "incomplete");
     assert.equal((await judge(view, null)).obstacle, "needs_source");
   }
@@ -112,4 +112,15 @@ test("registering an edited table does not make it verified", async () => {
   const proof = await log.proof(log.append(await signStatement({ ...claims, digest: sha256(edited) }, signer)));
   assert.equal((await judge(edited, source, proof)).verdict, "altered");
   assert.equal((await judge(edited, null, proof)).verdict, "incomplete");
+});
+
+test("a table escapes a formula after a semicolon, and the table of an earlier version still verifies", async () => {
+  const bytes = fleetMessage(time * 1000, [{ id: "7", label: "Smith;=5+6", latitude: 48, longitude: -122 }]);
+  const proof = await log.proof(log.append(await signStatement({ ...claims, digest: sha256(bytes) }, signer)));
+  const [track = assert.fail()] = readSourceTracks(bytes, parseProofFile(proof));
+  const safeTable = writeTrackView("csv", track);
+  assert.match(decodeUtf8(safeTable), /^attestry-track\/3 7\r\n.*\r\n7,"Smith;'=5\+6",/);
+  const releasedTable = edit(edit(safeTable, "track/3", "track/1"), `"Smith;'=5+6"`, "Smith;=5+6");
+  for (const view of [safeTable, releasedTable])
+    assert.equal((await judge(view, { bytes, proof })).verdict, "verified");
 });

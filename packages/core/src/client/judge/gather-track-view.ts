@@ -3,8 +3,8 @@ import { equalBytes } from "../../bytes.ts";
 import { sha256 } from "../../crypto/index.ts";
 import { parseProofFile } from "../../statement/proof-file.ts";
 import { maxTrackBytes } from "../../track/read-tracks.ts";
-import { readSourceTracks, writeTrackView } from "../../track/track-view.ts";
-import { encodeVehicle, type TrackViewHeader, trackViewFormats } from "../../track/track-view-header.ts";
+import { readSourceTracks, trackViewFormats, writeTrackView } from "../../track/track-view.ts";
+import { encodeVehicle, type TrackViewHeader } from "../../track/track-view-header.ts";
 import type { Check } from "../../verify/verify-report.ts";
 import { type Gathered, incompleteLimit, type Limit } from "./claims.ts";
 import { incompleteResult } from "./judge-proof.ts";
@@ -30,11 +30,11 @@ export async function gatherTrackView(
   const outcome = result.outcome === "other_file" ? result.verdict : result.outcome;
   const claims = [{ kind: "text", result: { ...result, outcome, sourceProof: proof, isTrackView: true } }] as const;
   if (!isGenuine(sourceResult)) return { claims };
-  const version = ([1, 2] as const).find((candidate) => trackViewFormats[candidate] === header.format);
+  const version = ([1, 2, 3] as const).find((candidate) => trackViewFormats[candidate] === header.format);
   if (version === undefined) return { claims, limits: [tooNewLimit(header)] };
-  const tracks = readSourceTracks(bytes, parseProofFile(source.proof), version);
+  const tracks = readSourceTracks(bytes, parseProofFile(source.proof), version === 1 ? 1 : 2);
   const track = tracks.find(({ name }) => encodeVehicle(name) === header.vehicle);
-  const follows = track !== undefined && equalBytes(sha256(writeTrackView(header.kind, track)), digest);
+  const follows = track !== undefined && equalBytes(sha256(writeTrackView(header.kind, track, version)), digest);
   return { claims, limits: follows ? [] : [{ check: mismatchCheck, limit: "altered" }] };
 }
 
