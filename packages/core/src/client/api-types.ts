@@ -757,8 +757,8 @@ export interface Disclosure {
   readonly madeAt: string;
   /** ISO 8601 */
   readonly expiresAt: string;
-  /** unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose */
-  readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted" | "stopped";
+  /** unsent: the mail is tried again each minute. refused: the mail server has refused it for good, so the link has ended. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose */
+  readonly state: "packing" | "unsent" | "delivered" | "received" | "withdrawn" | "expired" | "interrupted" | "stopped" | "refused";
   /** ISO 8601 */
   readonly receivedAt?: string;
 }

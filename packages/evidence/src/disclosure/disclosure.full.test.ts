@@ -204,3 +204,37 @@ test("after SIGKILL just before or after its package is whole, a disclosure has 
   }
   assert.deepEqual(outcomes, ["interrupted", "delivered"]);
 });
+
+test("a mail server's permanent refusal is shown as such, and a temporary one is tried again", async (t) => {
+  const replies = { recipient: "", message: "" };
+  const errorOf = (reply: string) =>
+    reply === "" ? undefined : Object.assign(new Error(reply.slice(4)), { responseCode: Number(reply.slice(0, 3)) });
+  const mail = await startMailServer(t, {
+    onRcptTo: (_address, _session, done) => done(errorOf(replies.recipient)),
+    onMailFrom: (_address, _session, done) => done(errorOf(replies.message)),
+  });
+  const data = temporaryFolder(t);
+  mail.configure(data);
+  const server = await startDiscloser(t, { data });
+
+  const delivered = await server.store(randomContent(10));
+  await server.sender.disclose(wishFor([delivered.id], address));
+  const counsel = holderOf(server.url, await linkMailedTo(mail, address));
+  replies.recipient = "550 5.1.1 No such user";
+  await assert.rejects(counsel.sendCode(), { code: "MALFORMED_REQUEST", message: /Ask the sender/ });
+
+  for (const [recipient, message, state] of [
+    ["550 5.1.1 No such user", "", "refused"],
+    ["550 5.7.54 Unable to relay", "", "refused"],
+    ["", "553 5.7.60 Not your address", "refused"],
+    ["450 4.2.0 Greylisted", "", "unsent"],
+    ["550 5.4.5 Daily limit exceeded", "", "unsent"],
+  ] as const) {
+    Object.assign(replies, { recipient, message });
+    const { id } = await server.store(randomContent(10));
+    const { disclosure } = await server.sender.disclose(wishFor([id], address));
+    assert.equal(disclosure.state, state, recipient + message);
+    const actions = (await server.custody(id)).map((line) => line.split(" ")[0]);
+    assert.deepEqual(actions, ["stored", "disclosed", ...(state === "refused" ? ["closed"] : [])]);
+  }
+});

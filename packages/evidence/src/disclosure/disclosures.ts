@@ -12,6 +12,7 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createKeyedLock, createLock } from "@attestry/core/lock";
 import { createLocalPrincipal, labelOf, type Principal } from "@attestry/notary/internal/access";
 import { createDerivedStore } from "@attestry/notary/internal/collections";
+import { mailRefusalOf } from "@attestry/notary/internal/notices";
 import { mapConcurrently } from "@attestry/platform/internal/concurrency";
 import type { Actor } from "@attestry/vault/internal/vault";
 import { type Disclosure, disclosureRows } from "./disclosure-collections.ts";
@@ -29,7 +30,7 @@ export interface Disclosures {
   isActive(disclosure: Disclosure): boolean;
   /** How many changes this process has made, so that a download can notice one at once. */
   changeCount(): number;
-  /** Holds the objects, lets `pack` store the package, and delivers. A mail that fails is sent again later. */
+  /** Holds the objects, lets `pack` store the package, and delivers. A mail that fails is sent again, unless it was refused for good. */
   create(
     principal: Principal,
     disclosure: Disclosure,
@@ -126,10 +127,25 @@ export function createDisclosures(deps: DisclosureDeps, archiveStore: ArchiveSto
     );
   }
 
+  /** Rejects if another attempt may succeed. */
+  async function sendLink(row: Disclosure): Promise<"sent" | "refused"> {
+    try {
+      if (row.address !== null) await mail.send(buildLinkMail(deps, row, row.address));
+      return "sent";
+    } catch (error) {
+      if (mailRefusalOf(error) === undefined) throw error;
+      logger.warn({ err: error, id: row.id }, "a disclosure ends, since the mail server refused its link");
+      return "refused";
+    }
+  }
+
   async function advance(id: string): Promise<void> {
     const row = await read(id);
     if (row?.state === "packed") {
-      if (row.address !== null) await mail.send(buildLinkMail(deps, row, row.address));
+      if ((await sendLink(row)) === "refused") {
+        await transition(id, ["packed"], { state: "ending", ending: "refused", ended_by: systemPrincipal.name });
+        return advance(id);
+      }
       await logCustodyAction(row, "delivered", row.sender);
       await transition(id, ["packed"], { state: "delivered" });
     } else if (row?.state === "confirmed") {

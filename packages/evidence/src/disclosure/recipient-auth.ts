@@ -10,6 +10,7 @@ import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { createSecretMatcher, generateSecret, refusalOf } from "@attestry/notary/internal/access";
 import { createSealedStore } from "@attestry/notary/internal/collections";
+import { mailRefusalOf } from "@attestry/notary/internal/notices";
 import { createRateLimiter } from "@attestry/platform/internal/http";
 import { type Disclosure, packageRows } from "./disclosure-collections.ts";
 import { deriveDisclosureSecret } from "./disclosure-deps.ts";
@@ -84,6 +85,9 @@ export function createRecipientAuth({ deps, disclosures }: DisclosureService): R
       mailLimiter.consume(id, 1);
       const ticket = `${now() + codeTtlSeconds}-${generateSecret()}`;
       await mail.send(buildCodeMail(disclosure, address, deriveCode(id, ticket))).catch((cause: unknown) => {
+        const refusal = "The mail server refuses to send a code to this address. Ask the sender for a new link.";
+        if (mailRefusalOf(cause) !== undefined)
+          throw new AttestryError("MALFORMED_REQUEST", refusal, { cause, data: { fault: "refused" } });
         throw new AttestryError("UNAVAILABLE_SERVER", "The code could not be sent. Try again later.", { cause });
       });
       return ticket;

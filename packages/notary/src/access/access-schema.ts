@@ -65,7 +65,7 @@ export interface AccessTables {
     expires_at: number;
     state: string;
     received_at: number | null;
-    ending: "withdrawn" | "expired" | "interrupted" | null;
+    ending: "withdrawn" | "expired" | "interrupted" | "refused" | null;
     ended_by: string | null;
   };
   packages: { id: string; kind: string; expires_at: number; content: string; seal: string | null };

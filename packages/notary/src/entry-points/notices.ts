@@ -3,6 +3,7 @@
 export { isDeliveryFailing } from "../access/notices/delivery-failing.ts";
 export { type DeliveryRecord, hashReceivers, readDeliveryRecord } from "../access/notices/delivery-record.ts";
 export { findMailProvider } from "../access/notices/mail/mail-providers.ts";
+export { mailRefusalOf } from "../access/notices/mail/mail-refusal.ts";
 export {
   channelsOf,
   createNoticeSender,

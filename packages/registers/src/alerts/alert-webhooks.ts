@@ -177,8 +177,9 @@ export function createWebhookAlerts({
     const time = now();
     // A wave of alerts goes out at the mail server's pace. Growing delays would stretch it over days.
     if (isMail && status === 429) return delayDelivery(store, delivery, time + mailLimitDelaySeconds);
-    const isGivenUp = attempts >= minAttempts && item.time < time - retryPeriodSeconds;
-    // Giving up on a mail does not end the subscription, since the fault is with the notary's own mail server.
+    const isTooOld = attempts >= minAttempts && item.time < time - retryPeriodSeconds;
+    const isGivenUp = isTooOld || (isMail && status === 404);
+    // Giving up on a mail does not end the subscription, since the fault may be with the notary's own mail server.
     if ((status >= 200 && status < 300) || (isMail && isGivenUp))
       await endDelivery(store, delivery, time, await issuer.seal(sentAlertSealContentOf(subscriptionId, item, time)));
     else if (status === 410 || isGivenUp)

@@ -6,7 +6,7 @@ import { hasCode } from "@attestry/core/internal/fallback";
 import { localize } from "@attestry/core/internal/register";
 import { secondsPerDay } from "@attestry/core/internal/units";
 import { isGranted, type Rules } from "@attestry/core/register";
-import type { PublicMail } from "@attestry/notary/internal/notices";
+import { mailRefusalOf, type PublicMail } from "@attestry/notary/internal/notices";
 import { limitRows } from "@attestry/platform/internal/sql";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
@@ -87,10 +87,12 @@ export function createEndedAlertsTask(deps: EndedAlertsDeps): (signal: AbortSign
         await sender.send({ to: address, language, subject, paragraphs: [text(title), advice] });
       } catch (error) {
         if (hasCode("PUSHBACK")(error)) return false;
-        // One refused address must not hold up the others.
         if (!scan.hasFailed) logger.error({ err: error, follow: id }, "the end of a subscription could not be mailed");
-        scan.hasFailed = true;
-        return true;
+        // A failure must not hold up the others. An address that takes no mail is not tried again.
+        if (mailRefusalOf(error) !== "address") {
+          scan.hasFailed = true;
+          return true;
+        }
       }
       scan.toldAddresses.add(address.toLowerCase());
     }

@@ -218,3 +218,29 @@ test("an official is asked once to approve a whole import's corrections, and an 
   const asked = smtp.received.filter(({ body }) => body.includes("awaits your approval")).map(({ to }) => String(to));
   assert.deepEqual(asked.toSorted(), ["officer@example.org", ...records.map(() => "owner@example.org")]);
 });
+
+test("an address that the mail server refuses for good is not tried again", async (t) => {
+  let isRefusing = false;
+  const refusal = Object.assign(new Error("5.1.1 No such user"), { responseCode: 550 });
+  const smtp = await startMailServer(t, { onRcptTo: (_to, _session, done) => done(isRefusing ? refusal : undefined) });
+  const data = temporaryFolder(t);
+  smtp.configure(data, { alerts: true });
+  const [county, people] = [countyAt(await startTestServer(t, { data })), createPeople()];
+  await populate(county, people);
+  const follow = () => county.anybody.followByMail("land", "bank@example.org", "en", "1");
+  await follow();
+  await county.anybody.confirmMail(tokenIn(await smtp.mailTo("bank@example.org", /#confirm=/)));
+
+  isRefusing = true;
+  await assert.rejects(follow(), { code: "MALFORMED_REQUEST", message: /refused/ });
+  const { clerk } = people;
+  await county.apply(
+    { about: ["land", "1", "notify"], change: [{ verb: "add", kind: "notice", party: clerk.party }] },
+    clerk,
+  );
+  using db = new DatabaseSync(join(data, "registers.db"), { timeout: 10_000 });
+  await eventually(
+    async () => db.prepare("SELECT sent_at FROM deliveries").all(),
+    (rows) => rows.length > 0 && rows.every(({ sent_at }) => sent_at !== 0),
+  );
+});

@@ -10,7 +10,7 @@ import type { MailSubscription } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
 import { secondsPerDay } from "@attestry/core/internal/units";
 import { isGranted } from "@attestry/core/register";
-import { isMailAddress } from "@attestry/notary/internal/notices";
+import { isMailAddress, mailRefusalOf } from "@attestry/notary/internal/notices";
 import { createRateLimiter } from "@attestry/platform/internal/http";
 import { countRows } from "@attestry/platform/internal/sql";
 import { findKnownParty } from "../applications/stranger-applications.ts";
@@ -189,6 +189,8 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
         })
         .catch((error: unknown) => {
           logger.error({ err: error }, "a mail that confirms an address could not be sent");
+          const refusal = "The mail server refused the email to this address. Check the address, or enter another one.";
+          if (mailRefusalOf(error) !== undefined) throw new AttestryError("MALFORMED_REQUEST", refusal);
           throw new AttestryError(
             "UNAVAILABLE_SERVER",
             "The mail could not be sent. Check the address, or try again later.",

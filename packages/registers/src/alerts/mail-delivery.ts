@@ -2,7 +2,7 @@
 import { addAbortListener } from "node:events";
 import { hasCode } from "@attestry/core/internal/fallback";
 import { isPublicRegister, recordsOf } from "@attestry/core/register";
-import type { PublicMail, PublicMailMessage } from "@attestry/notary/internal/notices";
+import { mailRefusalOf, type PublicMail, type PublicMailMessage } from "@attestry/notary/internal/notices";
 import type { Logger } from "pino";
 import { isRecordParty } from "../records/audience/viewer-grants.ts";
 import type { NewsItem, Subscription } from "../store/register-store.ts";
@@ -15,7 +15,7 @@ import { decryptMailbox, type Mailbox } from "./mailbox.ts";
 
 /**
  * Resolves to an HTTP status, like a webhook's delivery: 204 if the mail was sent or none is needed, 429 while the mail
- * server's limit is reached, and 0 if sending has failed.
+ * server's limit is reached, 404 if the address takes no mail, and 0 if sending has failed.
  */
 export type MailDelivery = (
   subscription: Subscription,
@@ -112,7 +112,7 @@ export function createMailDelivery({ context, mail, baseUrl, logger }: MailDeliv
       (error: unknown) => {
         if (hasCode("PUSHBACK")(error)) return 429;
         logger.error({ err: error, follow: subscription.id }, "an alert could not be mailed");
-        return 0;
+        return mailRefusalOf(error) === "address" ? 404 : 0;
       },
     );
     return await Promise.race([sending, stopped.promise]);

@@ -71,10 +71,13 @@ const disclosureSchema = defineResource("Disclosure", "Exhibits that were sent t
   exhibits: Type.Array(Type.String()),
   madeAt: timeSchema,
   expiresAt: timeSchema,
-  state: Type.Enum(["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted", "stopped"], {
-    description:
-      "unsent: the mail is tried again each minute. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose",
-  }),
+  state: Type.Enum(
+    ["packing", "unsent", "delivered", "received", "withdrawn", "expired", "interrupted", "stopped", "refused"],
+    {
+      description:
+        "unsent: the mail is tried again each minute. refused: the mail server has refused it for good, so the link has ended. interrupted: by a crash, or by a new key of the notary. stopped: a register no longer releases one of its papers, or it has a file that nobody chose",
+    },
+  ),
   receivedAt: Type.Optional(timeSchema),
 });
 type DisclosureJson = ReplyOf<typeof disclosureSchema>;

@@ -8,6 +8,7 @@ import type { DeliveryRecorder } from "./delivery-record.ts";
 import type { MailConfig } from "./mail/mail-config.ts";
 import { frameMail, type MailContent, type MailSender, toSingleLine } from "./mail/mail-frame.ts";
 import { createMailLimiter, type MailAudience } from "./mail/mail-limiter.ts";
+import { classifyRecipientStatus, relayRefusalPattern } from "./mail/mail-refusal.ts";
 import { createSmtpClient, type RecipientResult } from "./mail/smtp-client.ts";
 import type { NoticeChannel, NoticeConfig } from "./notice-config.ts";
 
@@ -64,8 +65,6 @@ export interface NoticeSenderDeps {
 }
 
 const webhookTimeoutMs = 15_000;
-/** A relay's refusal to send outside the agency, as opposed to a mistyped address. */
-const relayRefusalPattern = / 5\.7\.(1|54|64)$/;
 
 export function channelsOf({ mail, webhook }: NoticeConfig): NoticeChannel[] {
   return [...(mail ? (["mail"] as const) : []), ...(webhook ? (["webhook"] as const) : [])];
@@ -147,9 +146,12 @@ export function createNoticeSender({ getConfig, sender, host, recorder, gate }: 
       const headers = unsubscribeUrl === undefined ? {} : { "List-Unsubscribe": `<${unsubscribeUrl}>` };
       const content = { subject, paragraphs: paragraphs.map((paragraph) => [paragraph]), language };
       const refused = (await sendMail(audience, to, content, headers)).find(({ isAccepted }) => !isAccepted);
+      if (refused === undefined) return;
+
       // The message reaches the notary's output, which must not have a citizen's address.
-      if (refused)
-        throw new AttestryError("UNAVAILABLE_SERVER", describeRefusal({ ...refused, address: "the address" }));
+      const message = describeRefusal({ ...refused, address: "the address" });
+      const refusal = classifyRecipientStatus(refused.status);
+      throw new AttestryError("UNAVAILABLE_SERVER", message, { data: refusal === undefined ? {} : { refusal } });
     },
     probeMail: async () => recordAttempt("mail", smtp.probe(requireChannel("mail"))),
   };

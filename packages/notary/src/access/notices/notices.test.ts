@@ -9,6 +9,7 @@ import { json } from "node:stream/consumers";
 import { afterEach, test } from "node:test";
 import { pause } from "@attestry/core/retry";
 import { dataFolder } from "../../../../platform/src/folder/data-folder.ts";
+import { eventually } from "../../../../server/test-kit/bare-features.ts";
 import { refusal, temporaryFolder } from "../../../../server/test-kit/notary.ts";
 import { mailPassword, startMailServer } from "../../../test-kit/mail.ts";
 import { readNoticeConfig } from "./notice-config.ts";
@@ -143,4 +144,18 @@ test("a wrong setting is named, and its value is not repeated", async (t) => {
       ({ message }: Error) => expected.test(message) && !/hunter2/.test(message),
     );
   }
+});
+
+test("a personal notice is given up at once if its address is refused for good", async (t) => {
+  const noSuchUser = Object.assign(new Error("5.1.1 No such user"), { responseCode: 550 });
+  const [smtp, data] = [
+    await startMailServer(t, { onRcptTo: (_to, _session, done) => done(noSuchUser) }),
+    temporaryFolder(t),
+  ];
+  smtp.configure(data);
+  const logged: unknown[] = [];
+  const notices = await open(data, logged);
+  await notices.send({ ...notice("a passkey was replaced"), to: "gone@example.gov" });
+  await eventually("it is given up", () => notices.listPending().length === 0);
+  assert.match(JSON.stringify(logged), /550 5\.1\.1.*"isGivenUp":true/);
 });

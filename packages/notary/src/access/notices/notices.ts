@@ -9,6 +9,7 @@ import type { Peers } from "../../notary/peers/peers.ts";
 import type { TaskGate } from "../../notary/task-gate.ts";
 import { type ChannelRecord, type DeliveryRecord, loadDeliveryRecorder } from "./delivery-record.ts";
 import type { MailSender } from "./mail/mail-frame.ts";
+import { classifyRecipientStatus } from "./mail/mail-refusal.ts";
 import type { RecipientResult } from "./mail/smtp-client.ts";
 import {
   channelsOf,
@@ -46,7 +47,8 @@ export interface PublicMail {
   isEnabled(): boolean;
   /**
    * Resolves when the mail server has accepted the mail.
-   * @throws UNAVAILABLE_SERVER, also while mail to the public is turned off; PUSHBACK at the mail server's limits
+   * @throws UNAVAILABLE_SERVER, also while mail to the public is turned off; PUSHBACK at the mail server's limits.
+   * `mailRefusalOf` says whether the error is permanent.
    */
   send(mail: PublicMailMessage): Promise<void>;
 }
@@ -126,8 +128,13 @@ export async function loadNotices(deps: NoticeDeps): Promise<Notices> {
     if (message.isForDuty && !config.mail?.to.includes(message.to ?? "")) return;
     const results = await sender.deliver(channel, message);
     const refusals = results.filter(({ isAccepted }) => !isAccepted);
+    const problem = refusals.map(describeRefusal).join(" ");
+    // A notice for the people on duty waits until the operator has corrected their address. No setting has any other.
+    const isForOther = message.to !== undefined && !message.isForDuty;
+    if (isForOther && refusals.some(({ status }) => classifyRecipientStatus(status) === "address"))
+      return logger.error({ channel, problem, isGivenUp: true }, "a notice could not be sent");
     if (refusals.length > 0 && refusals.length === results.length)
-      throw new AttestryError("UNAVAILABLE_SERVER", refusals.map(describeRefusal).join(" "));
+      throw new AttestryError("UNAVAILABLE_SERVER", problem);
     // Those who have the mail must not get it again.
     for (const { address } of refusals) await outbox.add(channel, { ...message, to: address, isForDuty: true });
   }

@@ -53,7 +53,12 @@ export function RecipientAuth(props: ReceiveProps & { onAuthenticated(): void })
           onInput={setCode}
         />
       )}
-      {error && <FailureAlert words={words} error={error} />}
+      {error && (
+        <FailureAlert
+          words={error.data["fault"] === "refused" ? { errors: { [error.code]: words.auth.refused } } : words}
+          error={error}
+        />
+      )}
       <div class="receive__buttons">
         {ticket !== undefined && <SubmitButton label={labels.open} disabled={busy} />}
         {link.address === undefined

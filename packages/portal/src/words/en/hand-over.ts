@@ -88,6 +88,8 @@ export const words = {
     states: {
       packing: "Being created",
       unsent: "The email has not been sent yet. The system retries every minute",
+      refused:
+        "Not sent: the mail server refused the email. Check the address and disclose again, or leave the address empty and hand the link over yourself",
       delivered: "Delivered",
       received: "Receipt confirmed",
       withdrawn: "Revoked",

@@ -18,6 +18,7 @@ export const words = {
   auth: {
     disclosedBy: (agency: string): string => `${agency} has disclosed evidence to you.`,
     byCode: (address: string): string => `To confirm your identity, we will send a code to ${address}.`,
+    refused: "The mail server refuses to send a code to your address. Ask the sender for a new link.",
     sendCode: "Send me a code",
     sendAgain: "Send another code",
     code: "Code",

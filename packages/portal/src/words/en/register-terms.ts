@@ -240,7 +240,7 @@ export const terms = {
       `You already get alerts for your titles at ${addresses}. Every alert has a link to unsubscribe.`,
     anotherAddress: "Enter another address",
     errors: {
-      MALFORMED_REQUEST: "Enter an email address like name@example.org.",
+      MALFORMED_REQUEST: "Email cannot be sent to this address. Check it, or enter another, like name@example.org.",
       POLICY_RATE: "Too many emails were requested. Look in your spam folder, or try again tomorrow.",
       UNAVAILABLE_SERVER: "The email could not be sent. Check the address, or try again later.",
     },

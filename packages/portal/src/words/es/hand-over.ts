@@ -90,6 +90,8 @@ export const words: typeof en = {
     states: {
       packing: "En preparación",
       unsent: "El correo aún no ha salido; se reintenta cada minuto",
+      refused:
+        "No enviada: el servidor de correo rechazó el mensaje. Compruebe la dirección y entréguela de nuevo, o deje la dirección vacía y dé el enlace en persona",
       delivered: "Entregada",
       received: "Recepción confirmada",
       withdrawn: "Revocada",

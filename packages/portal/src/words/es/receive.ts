@@ -19,6 +19,8 @@ export const words: typeof en = {
   auth: {
     disclosedBy: (agency) => `${agency} le entregó pruebas.`,
     byCode: (address) => `Para comprobar que es usted, enviamos un código a ${address}.`,
+    refused:
+      "El servidor de correo se niega a enviar un código a su dirección. Pida un enlace nuevo a quien se lo envió.",
     sendCode: "Enviarme un código",
     sendAgain: "Enviar otro código",
     code: "Código",

@@ -237,7 +237,8 @@ export const terms: typeof en = {
       `Ya recibe avisos sobre sus títulos en ${addresses}. Cada aviso trae un enlace para cancelarlos.`,
     anotherAddress: "Escribir otra dirección",
     errors: {
-      MALFORMED_REQUEST: "Escriba la dirección como nombre@example.org.",
+      MALFORMED_REQUEST:
+        "No se puede enviar correo a esta dirección. Compruébela, o escriba otra, como nombre@example.org.",
       POLICY_RATE: "Se pidieron demasiados correos. Revise el correo no deseado, o inténtelo mañana.",
       UNAVAILABLE_SERVER: "No se pudo enviar el correo. Compruebe la dirección, o inténtelo más tarde.",
     },

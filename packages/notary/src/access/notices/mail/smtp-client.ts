@@ -5,6 +5,7 @@ import { readSecretFile } from "@attestry/platform/internal/system";
 import type { Transporter } from "nodemailer";
 import type { MailConfig } from "./mail-config.ts";
 import type { FramedMail } from "./mail-frame.ts";
+import { isPermanentReply } from "./mail-refusal.ts";
 import { createTokenCache } from "./oauth-tokens.ts";
 import { describeSmtpError, explainReply, type ReplyContext, type SmtpError, statusOf } from "./smtp-errors.ts";
 
@@ -104,11 +105,13 @@ export function createSmtpClient(greeting: string | undefined): SmtpClient {
     try {
       return await use(transporter, context);
     } catch (error) {
-      const { code } = error as SmtpError;
+      const { code, response = "" } = error as SmtpError;
       if (code === "EAUTH") tokens.clear();
       const message = `The mail server ${config.host}:${config.port} ${describeSmtpError(error as SmtpError, context)}`;
       const isConnected = code === "EENVELOPE" || code === "EMESSAGE";
-      throw new AttestryError("UNAVAILABLE_SERVER", message, { data: { isConnected } });
+      const isRefused = isConnected && isPermanentReply(response);
+      const data = { isConnected, ...(isRefused && { refusal: "policy" }) };
+      throw new AttestryError("UNAVAILABLE_SERVER", message, { data });
     } finally {
       transporter.close();
     }

@@ -51,6 +51,7 @@ export function ExportButtons(props: ExportButtonsProps): VNode {
   );
 }
 
+const mustRepeat = ({ disclosure }: DisclosureResult): boolean => ["interrupted", "refused"].includes(disclosure.state);
 const isPrintableText = (text: string): boolean => /^[^\p{C}\u2028\u2029]+$/u.test(text);
 const createIdempotencyKey = (): string => encodeHex(crypto.getRandomValues(new Uint8Array(16)));
 
@@ -119,7 +120,7 @@ function ExportDialog({
     if (mode === "export") return setResult(await client.export(request, setProgress));
     const recipientFields = { recipient, days: Number(values.days), ...(address && { address }) };
     const disclosureResult = await client.disclose({ ...request, ...recipientFields }, setProgress);
-    if (disclosureResult.disclosure.state === "interrupted") setIdempotencyKey(createIdempotencyKey());
+    if (mustRepeat(disclosureResult)) setIdempotencyKey(createIdempotencyKey());
     setResult(disclosureResult);
   }
 
@@ -131,7 +132,7 @@ function ExportDialog({
     else document.getElementById(`hand-over-${firstInvalid}`)?.focus();
   };
   const unredactedOriginals = exhibits.filter(({ releases = [] }) => releases.length > 0);
-  const isDone = result !== undefined && !("disclosure" in result && result.disclosure.state === "interrupted");
+  const isDone = result !== undefined && !("disclosure" in result && mustRepeat(result));
   // The button that had the focus is gone then.
   const outcome = useRef<HTMLDivElement>(null);
   useEffect(() => {
