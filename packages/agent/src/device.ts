@@ -48,6 +48,8 @@ export interface DeviceOptions {
   makeRoom(): Promise<boolean>;
   /** Called when a recording has its proof. `isRegistered`: the proof includes the log's receipt. */
   onProof(recording: FinishedRecording): void;
+  /** Called for a recording that the log will never have. Its content and its signed proof stay on the device. */
+  onWithdrawn?(recording: FinishedRecording, error: AttestryError): void;
   onTrouble(error: AttestryError): void;
 }
 
@@ -165,6 +167,13 @@ export function openDevice(options: DeviceOptions): Device {
       if (!head.hasEnded) return;
       writeFinalProof(head, proof);
       checkpointNotes.delete(head.id);
+    },
+    onWithdrawn(head, error) {
+      const proof = proofPathOfHead(folder, head, spool.readFileName(head.id));
+      writeFinalProof(head, undefined); // the disk may have been full when the recording ended
+      deleteRecording(head.id);
+      checkpointNotes.delete(head.id);
+      options.onWithdrawn?.({ path: head.path, proof, isRegistered: false }, error);
     },
     onLastStatement: (head, stage) => evidenceStore.renew(spool.readMarks(head.id)[0], stage),
     onError: options.onTrouble,

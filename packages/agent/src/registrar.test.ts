@@ -21,6 +21,7 @@ function startRecording(t: TestContext, intervalMs: number) {
     intervalMs,
     onRegistered: (head) =>
       void entries.push({ atMs: nowMs, markCount: head.markCount, latencyMs: nowMs - head.oldestMarkAtMs }),
+    onWithdrawn: () => assert.fail("nothing is withdrawn"),
     onLastStatement: async () => {},
     onError: () => {},
   });

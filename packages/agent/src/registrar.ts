@@ -29,6 +29,8 @@ interface RegistrarEvents {
    * `oldestMarkAtMs` leaves out the planned wait.
    */
   onRegistered(head: RecordingHead, proof: Uint8Array): void;
+  /** The notary will never register this finished recording, because its issuer has withdrawn the same content. */
+  onWithdrawn(head: RecordingHead, error: AttestryError): void;
   /** Awaited before and after a recording's last statement is registered. Must not fail. */
   onLastStatement(head: RecordingHead, stage: "registering" | "registered"): Promise<void>;
   /** Called when an attempt fails, unless the attempt before it failed with the same error code. */
@@ -112,10 +114,10 @@ export function createRegistrar(
     sentAtMs.set(id, startedAt);
     refusedIds.add(id);
     inFlight = head;
-    let proof: Uint8Array;
+    let outcome: Uint8Array | AttestryError;
     try {
       if (head.hasEnded) await events.onLastStatement(head, "registering");
-      proof = await registerHead(connection, identity, head);
+      outcome = await registerHead(connection, identity, head).catch(keepWithdrawal);
       if (head.hasEnded) await events.onLastStatement(head, "registered");
     } catch (error) {
       pendingHeads.set(id, { ...(pendingHeads.get(id) ?? head), oldestMarkAtMs: head.oldestMarkAtMs });
@@ -123,7 +125,10 @@ export function createRegistrar(
     } finally {
       inFlight = undefined;
     }
-    events.onRegistered({ ...head, oldestMarkAtMs: Math.min(head.oldestMarkAtMs, startedAt) }, proof);
+    // A running recording outgrows the withdrawn content, and its next entry covers these segments too.
+    if (!isAttestryError(outcome))
+      events.onRegistered({ ...head, oldestMarkAtMs: Math.min(head.oldestMarkAtMs, startedAt) }, outcome);
+    else if (head.hasEnded) events.onWithdrawn(head, outcome);
     refusedIds.delete(id);
     registeredSizes.set(id, head.markCount);
     if (pendingHeads.get(id) === head) pendingHeads.delete(id);
@@ -181,6 +186,12 @@ export function createRegistrar(
     },
     stop: queue.close,
   };
+}
+
+/** No retry would change the refusal of withdrawn content, so it ends the attempt as a proof does. */
+function keepWithdrawal(error: unknown): AttestryError {
+  if (isAttestryError(error) && error.code === "POLICY_WITHDRAWN") return error;
+  throw error;
 }
 
 /**

@@ -61,7 +61,7 @@ const nextNumber = (): number => ++lastNumber;
 
 /** Registers as a notary of an earlier version would: whatever the subject. */
 export async function register({ server }: Stage, statement: Uint8Array): Promise<Uint8Array> {
-  const [outcome] = (await server.notary.register([statement], { isSignedHere: true })).outcomes;
+  const [outcome] = (await server.notary.register([statement], { isSignedHere: true, isOwnEvent: true })).outcomes;
   assert.ok(outcome !== undefined && "index" in outcome, JSON.stringify(outcome));
   return server.notary.proofFile(outcome.index);
 }

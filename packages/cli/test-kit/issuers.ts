@@ -29,7 +29,7 @@ export async function enrol({ url, data }: RunningNotary, name: string): Promise
       const issuedAt = Math.floor(Date.now() / 1000);
       const digest = sha256(encodeUtf8(content));
       const claims = { issuer: name, subject, issuedAt, digest, ...(relation && { relation }) };
-      const [entered] = await notary.register([await signStatement(claims, signer)]);
+      const [entered] = await notary.register([await signStatement(claims, signer)], { revive: true, addPage: true });
       if (entered === undefined || "error" in entered) throw entered?.error ?? new Error("nothing was registered");
       const leaf = leafHash(parseProofFile(entered.proof).statement.entry);
       return { index: entered.index, proof: entered.proof, leaf };

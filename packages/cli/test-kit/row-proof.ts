@@ -33,7 +33,7 @@ export async function createRowProof(
   };
   const scan = encodeScan({ kind: "scan", guard: "rows", number: 1, previous: null, time, stream: null, ...hashes });
   const claims = { subject: guardSubject("rows"), contentType: scanContentType, digest: decodeHex(hashDocument(scan)) };
-  const [outcome] = (await notary.register([await issuer.statement(claims)])).outcomes;
+  const [outcome] = (await notary.register([await issuer.statement(claims)], { addPage: true })).outcomes;
   assert.ok(outcome !== undefined && "index" in outcome);
 
   const row = { guard: "rows", scan: 1, time, table: "deeds", values };

@@ -58,7 +58,7 @@ type Signer = ReturnType<typeof createSigner>;
 function createSigner({ notary, issuer }: VaultServer, clock: () => number) {
   async function register(claims: Parameters<typeof issuer.statement>[0]): Promise<Uint8Array> {
     const statement = await issuer.statement({ ...claims, issuedAt: Math.floor(clock() / 1000) });
-    const [outcome] = (await notary.register([statement], { isSignedHere: true })).outcomes;
+    const [outcome] = (await notary.register([statement], { isSignedHere: true, addPage: true })).outcomes;
     assert.ok(outcome !== undefined && "index" in outcome);
     return notary.proofFile(outcome.index);
   }

@@ -32,9 +32,6 @@ export interface SealedPdfs {
 export const portal = "https://deeds.example.gov";
 export const subject = "2026-004711";
 
-/** All test PDFs have one record number, and the command warns about that. */
-const sharedNumberWarnings = /^! The record number \S+ already has other content .*\n/gm;
-
 const pdfA1 = 'pdf:writer_pdf_Export:{"SelectPdfVersion":{"type":"long","value":"1"}}';
 
 /** Shell commands by producer. Each writes NAME.pdf if that producer is installed. */
@@ -64,12 +61,12 @@ export async function sealPdfs(python: CommandOf, work: string): Promise<SealedP
   );
   const command = (...words: string[]) => run([attestry, ...words, "--server", notary.url, "--data", at("data")]);
   async function seal(refused: string, ...words: string[]): Promise<void> {
-    const { stderr } = await command("seal", ...words, "--subject", subject);
+    const { stderr } = await command("seal", ...words, "--subject", subject, "--add-page");
     const expectedRefusals = new RegExp(
       `^attestry: \\S+(${refused})\\.pdf was not sealed\\. (?:[^.]*\\1|It is signed, and its links).*\\n`,
       "gm",
     );
-    const others = stderr.replaceAll(expectedRefusals, "").replaceAll(sharedNumberWarnings, "");
+    const others = stderr.replaceAll(expectedRefusals, "");
     if (others !== "" || !stderr.includes("certified")) throw new Error(stderr || "a certified PDF was sealed");
   }
 

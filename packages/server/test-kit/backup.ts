@@ -11,7 +11,7 @@ import type { RunningServer, ServerOptions } from "../src/app/server.ts";
 import { findClusterDatabase } from "./cluster/cluster-storage.ts";
 import { startServerOrCluster } from "./cluster/start-cluster.ts";
 import { randomContent } from "./http/vault.ts";
-import { createIssuer } from "./notary.ts";
+import { createIssuer, createNumbering } from "./notary.ts";
 
 export interface Stored {
   readonly id: string;
@@ -30,12 +30,13 @@ export async function startFullNotary(t: TestContext, options: Partial<ServerOpt
   const stage = await startRegister(t, options);
   const { url, token, issuer } = stage.server;
   const vault = createVaultClient({ url, token });
+  const numberOf = createNumbering();
   async function store(length = 100): Promise<Stored> {
     const content = randomContent(length);
     const id = await vault.beginUpload({ size: length });
     await vault.labelUpload(id, { file: { name: "deed.pdf" } });
     await vault.append(id, 0, content);
-    await vault.commit(id, await issuer.statement({ digest: sha256(content) }), "filing");
+    await vault.commit(id, await issuer.statement({ digest: sha256(content), subject: numberOf(content) }), "filing");
     return { id, content };
   }
   await stage.ownTitle("T-1", createPerson());

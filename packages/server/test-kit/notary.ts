@@ -11,6 +11,7 @@ import {
   type ErrorCode,
   emptyTrust,
   encodeCbor,
+  encodeHex,
   isAttestryError,
   keyThumbprint,
   parseThumbprintUri,
@@ -59,8 +60,17 @@ export function signerOf(key: KeyObject): Signer {
   return { publicKey, sign: async (data) => sign(digest, data, { key, dsaEncoding: "ieee-p1363" }) };
 }
 
+let nextRecordNumber = 17;
+
+/** By default, the claims about a new file under a new record number. */
 export function claimsOf(issuer: string, claims: Partial<StatementClaims> = {}): StatementClaims {
-  return { issuer, subject: "record 17", issuedAt: now(), digest: randomDigest(), ...claims };
+  return { issuer, subject: `record ${nextRecordNumber++}`, issuedAt: now(), digest: randomDigest(), ...claims };
+}
+
+/** Gives each content its own record number, beginning with "record 17". */
+export function createNumbering(): (content: Uint8Array) => string {
+  const numbers = new Map<string, number>();
+  return (content) => `record ${numbers.getOrInsert(encodeHex(sha256(content)), 17 + numbers.size)}`;
 }
 
 export function randomDigest(): Uint8Array {
@@ -81,7 +91,7 @@ export interface TestServer extends RunningServer {
   readonly issuer: Issuer;
   readonly token: string;
   fetch(path: string, init?: RequestInit): Promise<Response>;
-  /** Registers a batch, and returns the members of the answer's `entries`. */
+  /** Registers a batch, whatever its issuers have registered before, and returns the members of the answer's `entries`. */
   batch(statements: readonly Uint8Array[]): Promise<BatchAnswer>;
 }
 
@@ -106,7 +116,7 @@ export async function startTestServer(t: TestContext, options: Partial<ServerOpt
     token: readFileSync(join(data, "admin.token"), "utf8").trim(),
     fetch: request,
     async batch(statements: readonly Uint8Array[]) {
-      const response = await request("/v1/entries", postCbor([...statements]));
+      const response = await request("/v1/entries?revive=true&addPage=true", postCbor([...statements]));
       if (response.status !== 200) throw new Error(`status ${response.status}: ${await response.text()}`);
       return readAnswer(response);
     },

@@ -9,7 +9,7 @@ import { loadNotaryIssuer, type NotaryIssuer } from "../../notary/src/access/not
 import { createNotary } from "../../notary/src/notary/create-notary.ts";
 import type { Notary } from "../../notary/src/notary/notary.ts";
 import { filesIn } from "../../notary/test-kit/storage.ts";
-import { createIssuer, type Issuer } from "../../server/test-kit/notary.ts";
+import { createIssuer, createNumbering, type Issuer } from "../../server/test-kit/notary.ts";
 import type { Catalogue } from "../src/catalogue/catalogue.ts";
 import { openCatalogue } from "../src/catalogue/sql-catalogue.ts";
 import { createVault } from "../src/create-vault.ts";
@@ -89,7 +89,8 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     await notary.close();
   };
   t.after(close);
-  const statementOf = (content: Uint8Array, subject = "record 17"): Promise<Uint8Array> =>
+  const numberOf = createNumbering();
+  const statementOf = (content: Uint8Array, subject = numberOf(content)): Promise<Uint8Array> =>
     clerk.statement({ digest: sha256(content), subject, issuedAt: now() });
   return {
     ...vault,
@@ -102,7 +103,9 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     async store(content, { subject, recordClass } = {}): Promise<VaultObject> {
       const { id } = await vault.beginUpload({ who: access.who, recordClass, size: content.length });
       await vault.appendToUpload(id, 0, inPieces(content));
-      return vault.commitUpload(id, await statementOf(content, subject), access);
+      const statement = await statementOf(content, subject);
+      if (subject !== undefined) await notary.register([statement], { addPage: true });
+      return vault.commitUpload(id, statement, access);
     },
     async reopen(): Promise<TestVault> {
       await close();

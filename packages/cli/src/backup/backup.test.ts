@@ -27,7 +27,7 @@ test("after a restore from a backup that lacks the newest entries", async (t) =>
   mkdirSync(join(home, "scans"));
   async function notarize(name: string): Promise<void> {
     const { notary } = old;
-    await notary.register([await statement({ issuer: "the clerk", digest: sha256(Buffer.from(name)) })]);
+    await notary.register([await statement({ issuer: "the clerk", subject: name, digest: sha256(Buffer.from(name)) })]);
     const { size } = notary.status.head;
     await waitUntil(() => notary.status.witnesses[0]?.lastSize === size);
     await waitUntil(() => notary.status.anchoring.places[0]?.newestFinal?.size === size);
@@ -63,7 +63,7 @@ test("after a restore from a backup that lacks the newest entries", async (t) =>
       const { code, values, stdout } = await restore("--data", "new", "--successor", "log.example/2", ...sources);
       assert.equal(code, 0, stdout);
       assert.deepEqual(values[0].seenBy[1], { who: `the witness at ${witness.url}`, treeSize: 3, isHeld: false });
-      assert.deepEqual(values[0].lostProofs, [{ path: "scans/lost.proof", index: 2, subject: "record 17" }]);
+      assert.deepEqual(values[0].lostProofs, [{ path: "scans/lost.proof", index: 2, subject: "lost" }]);
       const { url, notary } = await startCopy(t, { data: join(home, "new"), anchoring: chainOf(join(home, "new")) });
       const { after } = (await notary.entry(2)).statement;
       assert.deepEqual([after?.origin, after?.size], [first.origin, 3]);

@@ -58,7 +58,8 @@ async function resubmit(
     const checkpoint = ownReceipts.sort((a, b) => b.size - a.size)[0]?.evidence.checkpoint;
     if (checkpoint !== undefined) await notary.compareCheckpoint(checkpoint);
     const statements = clientProofs.map(({ proof }) => encodeForResubmission(proof));
-    for (const [position, result] of (await notary.register(statements)).entries()) {
+    // Each statement was accepted once, so files that share a record number were declared as its pages.
+    for (const [position, result] of (await notary.register(statements, { addPage: true })).entries()) {
       const { path } = clientProofs[position] as ClientProof;
       if ("error" in result) reportRefusal(path, result.error);
       else {

@@ -115,7 +115,7 @@ test("in a folder of many files, only the revoked one is skipped", async () => {
   assert.deepEqual([withdrawn, files.length], [[join(home, "batch-copy/7.txt")], 39]);
 });
 
-test("a statement that does not ask for the check is accepted, as released clients expect", async () => {
+test("the verdict on revived content warns of its earlier revocation", async () => {
   const clerk = await enrol(notary, "Clerk");
   const { leaf } = await clerk.enter("permit 1");
   await clerk.enter("permit 1", { relation: { kind: "revokes", target: leaf, reason } });

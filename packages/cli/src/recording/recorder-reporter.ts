@@ -10,6 +10,9 @@ import { type Output, sanitize } from "../terminal/output.ts";
 
 export interface RecorderReporter {
   onProof(recording: FinishedRecording): void;
+  onWithdrawn(recording: FinishedRecording, error: AttestryError): void;
+  /** The number of recordings that were refused because their content is revoked or replaced. */
+  countWithdrawn(): number;
   /** Lists the recordings whose proofs have no receipt yet. */
   printPending(): void;
   /** Reports an error once, however many devices have it. */
@@ -24,6 +27,7 @@ const repeatIntervalMs = 600_000;
 export function createRecorderReporter(output: Output): RecorderReporter {
   const pending = new Map<string, FinishedRecording>();
   const reportedAt = new Map<string, number>();
+  let withdrawnCount = 0;
   const printRecording = ({ path, proof }: FinishedRecording, status: string, symbol: string): void => {
     output.line(
       `${symbol} ${sanitize(path)} → ${sanitize(proof)}${status === "waiting" ? " (not registered yet)" : ""}`,
@@ -45,6 +49,14 @@ export function createRecorderReporter(output: Output): RecorderReporter {
       pending.delete(recording.proof);
       printRecording(recording, "registered", output.style("green", "✓"));
     },
+    onWithdrawn({ path, proof }, { code, message }) {
+      pending.delete(proof);
+      withdrawnCount += 1;
+      const nextStep = "The file is kept. To put it back in force, run: attestry notarize FILE --revive";
+      output.line(`${output.style("red", "✗")} ${sanitize(`${path}: ${message}`)} ${nextStep}`);
+      output.printJson({ recording: path, proof, status: "withdrawn", error: { code, message } });
+    },
+    countWithdrawn: () => withdrawnCount,
     printPending() {
       for (const recording of pending.values()) printRecording(recording, "waiting", output.style("yellow", "?"));
     },

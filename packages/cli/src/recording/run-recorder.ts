@@ -192,6 +192,7 @@ function openSourceDevice(
     writeProof: writeRecordingProof,
     makeRoom: freeDiskSpace,
     onProof: reporter.onProof,
+    onWithdrawn: reporter.onWithdrawn,
     onTrouble: reporter.onError,
   });
 }
@@ -313,7 +314,7 @@ async function drainAndReport(
     if (fileCount > 0) output.note(`Files that are ${label}: ${fileCount}.`);
   for (const { name, errorPages } of activeSources)
     if (errorPages) output.note(`Answers of ${name} that were error pages, and are not recorded: ${errorPages}.`);
-  if (drainError === undefined) return refusedCount > 0 ? 1 : 0;
+  if (drainError === undefined) return refusedCount + reporter.countWithdrawn() > 0 ? 1 : 0;
   reporter.printPending();
   output.note(
     `${sanitize(drainError.message)} Run the same command without a source when that is ${drainError.facts.retry ? "resolved" : "fixed"}: it registers what is left.`,

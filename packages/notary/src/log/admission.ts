@@ -22,7 +22,6 @@ import type { CheckEntitled } from "./entitlement.ts";
 import type { Issuers } from "./issuers/issuers.ts";
 import type { CheckOutcome, CheckPool } from "./signatures/check-pool.ts";
 import { type CheckedStatement, checkOwnStatement } from "./signatures/check-statement.ts";
-import type { AdmittedEntry } from "./store/log-store.ts";
 
 /** The most seconds that a statement's time may be ahead of the notary's clock. */
 const maxAheadSeconds = 300;
@@ -38,7 +37,13 @@ export interface AdmissionOptions {
 }
 
 /** An entry, or the reason for refusing the statement. */
-export type AdmissionResult = AdmittedEntry | { readonly error: unknown };
+export type AdmissionResult = CheckedStatement | { readonly error: unknown };
+
+/** What a request declares about one of its statements. */
+export interface Declaration extends RegisterOptions {
+  /** Any object that the statements of one request share. Default: the statement came alone. */
+  readonly request?: object;
+}
 
 export interface StatementSource extends RegisterOptions {
   /**
@@ -46,10 +51,12 @@ export interface StatementSource extends RegisterOptions {
    * signer's right to sign them are then not checked, so never set it for bytes from a request or a database.
    */
   readonly isSignedHere?: boolean;
-  /** True for the notary's own events. They do not wait for the issuers to be reloaded. */
+  /** True for the notary's own events. They do not wait for the issuers to be reloaded, and are not files. */
   readonly isOwnEvent?: boolean;
   /** The number of requests that the statements came in. Default 1. */
   readonly requestCount?: number;
+  /** One for each statement, in place of `revive` and `addPage`. Without it, all statements came in one request. */
+  readonly declarations?: readonly Declaration[];
 }
 
 export interface Admission {
@@ -77,7 +84,10 @@ export function createAdmission(options: AdmissionOptions): Admission {
   }
 
   /** Returns synchronously if the checking threads knew the issuer's key, as they usually do. */
-  function admitChecked(checkedStatement: CheckedStatement, bytes: Uint8Array): AdmittedEntry | Promise<AdmittedEntry> {
+  function admitChecked(
+    checkedStatement: CheckedStatement,
+    bytes: Uint8Array,
+  ): CheckedStatement | Promise<CheckedStatement> {
     const time = now();
     checkTime(checkedStatement.issuedAt, time);
     if (checkedStatement.key.kind === "x5t")
@@ -89,7 +99,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
     checkedStatement: CheckedStatement,
     bytes: Uint8Array,
     key: PublicKey,
-  ): AdmittedEntry | Promise<AdmittedEntry> {
+  ): CheckedStatement | Promise<CheckedStatement> {
     if (keyForAlgorithm(key, checkedStatement.algorithm) === undefined) throw new AttestryError("VERIFY_ALGORITHM");
     if (checkedStatement.isSigned === undefined) return checkAgain(checkedStatement, bytes, key);
     if (!checkedStatement.isSigned) throw new AttestryError("VERIFY_SIGNATURE");
@@ -100,7 +110,7 @@ export function createAdmission(options: AdmissionOptions): Admission {
     checkedStatement: CheckedStatement,
     bytes: Uint8Array,
     key: PublicKey,
-  ): Promise<AdmittedEntry> {
+  ): Promise<CheckedStatement> {
     checkPool.addKey(checkedStatement.key.thumbprint, key);
     const [rechecked] = await checkPool.check([bytes]);
     if (rechecked === undefined || "error" in rechecked) throw rechecked?.error;

@@ -46,7 +46,8 @@ before(async () => {
         return issuer.statement({ digest, subject, issuedAt, ...(relation && { relation }) });
       }),
     );
-    const { outcomes } = await notary.register(statements);
+    // No rule for versions applies to the notary's own events, so an entry may get many successors, as in an old log.
+    const { outcomes } = await notary.register(statements, { isOwnEvent: true });
     assert.ok(outcomes.every((outcome) => "isNew" in outcome && outcome.isNew));
     const parsed = statements.map(parseStatement);
     known.push(...parsed.map((claims) => ({ claims, registeredAt: time })));

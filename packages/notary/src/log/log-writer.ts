@@ -39,6 +39,11 @@ export interface LogWriterOptions {
    * @throws FATAL_CLOCK
    */
   createClockCorrection?(lastHead: Head, time: number): Promise<AdmittedEntry>;
+  /**
+   * Finds the new entries of a batch that were admitted on grounds that no longer hold. They are not written. The batch
+   * is written only if the log still has that size, so the answer also holds with several processes.
+   */
+  findOutdated?(entries: readonly AdmittedEntry[], size: number): Promise<ReadonlySet<AdmittedEntry>>;
   /** Called with each new durable head, including those of other processes. Must not throw. */
   onHead?(head: CurrentHead): void;
   /** Called with each batch of this process once it is durable, before `onHead`. Must not throw. */
@@ -49,8 +54,11 @@ export interface LogWriterOptions {
 
 export interface LogWriter {
   readonly head: CurrentHead;
-  /** Writes a batch. A duplicate whose stored index is wrong gets FATAL_CORRUPT; the other entries are written. */
-  write(entries: readonly AdmittedEntry[]): Promise<(SequencedEntry | AttestryError)[]>;
+  /**
+   * Writes a batch. A duplicate whose stored index is wrong gets FATAL_CORRUPT, and an outdated entry gets undefined; the
+   * other entries are written.
+   */
+  write(entries: readonly AdmittedEntry[]): Promise<(SequencedEntry | AttestryError | undefined)[]>;
   /** Writes a new entry that depends on all before it. `createEntry` is called again if another process writes first. */
   writeNext(createEntry: () => Promise<AdmittedEntry>): Promise<SequencedEntry>;
   /** Resolves when a batch could be written now. */
@@ -122,11 +130,13 @@ export async function createLogWriter({
     if (seenIndexes.some((index) => index !== undefined && index >= coveredSize)) loadedTree = undefined; // another process wrote first
     const { tree } = await getLoadedTree();
     const misplaced = await findMisplaced(reader, entries, seenIndexes, tree);
-    const { newEntries, assignedIndexes } = assignIndexes(entries, seenIndexes, tree.size);
+    const unseenEntries = entries.filter((_, position) => seenIndexes[position] === undefined);
+    const outdated = await options.findOutdated?.(unseenEntries, tree.size);
+    const { newEntries, assignedIndexes } = assignIndexes(entries, seenIndexes, tree.size, outdated);
     const head = newEntries.length > 0 ? await publish(newEntries) : (newestHead.value as CurrentHead);
     return entries.map(({ leafHash }, position) => {
-      const { index, isNew } = assignedIndexes[position] as AssignedIndex;
-      return misplaced.get(position) ?? { leafHash, index, isNew, head };
+      const assigned = assignedIndexes[position];
+      return misplaced.get(position) ?? (assigned && { leafHash, index: assigned.index, isNew: assigned.isNew, head });
     });
   }
 
@@ -195,13 +205,19 @@ function retryOnConflict<T>(attempt: () => Promise<T>): Promise<T> {
 type AssignedIndex = Pick<SequencedEntry, "index" | "isNew">;
 
 /** Gives each entry its index; a duplicate, in the log or in the batch, gets the index of its first occurrence. */
-function assignIndexes(entries: readonly AdmittedEntry[], seenIndexes: readonly (number | undefined)[], size: number) {
+function assignIndexes(
+  entries: readonly AdmittedEntry[],
+  seenIndexes: readonly (number | undefined)[],
+  size: number,
+  outdated?: ReadonlySet<AdmittedEntry>,
+) {
   const newEntries: AdmittedEntry[] = [];
   const indexes = new Map<string, number>();
-  const assignedIndexes = entries.map((entry, position): AssignedIndex => {
+  const assignedIndexes = entries.map((entry, position): AssignedIndex | undefined => {
     const key = encodeHex(entry.leafHash);
     const existingIndex = seenIndexes[position] ?? indexes.get(key);
     if (existingIndex !== undefined) return { index: existingIndex, isNew: false };
+    if (outdated?.has(entry)) return undefined;
     const index = size + newEntries.push(entry) - 1;
     indexes.set(key, index);
     return { index, isNew: true };

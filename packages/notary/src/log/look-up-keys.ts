@@ -31,6 +31,11 @@ export function targetByIssuerKey(target: Uint8Array, issuer: string): Uint8Arra
   return hashedKey(3, concatBytes(target, encodeUtf8(issuer)));
 }
 
+/** The `targetByIssuerKey` among an entry's `lookUpKeys`; undefined if the entry neither revokes nor replaces another. */
+export function targetByIssuerKeyOf(keys: Uint8Array): Uint8Array | undefined {
+  return keys.length > 4 * lookUpKeyBytes ? keys.subarray(4 * lookUpKeyBytes) : undefined;
+}
+
 export function subjectKey(subject: string): Uint8Array {
   return hashedKey(1, encodeUtf8(subject));
 }

@@ -24,7 +24,7 @@ function openStore(t: TestContext): LogStore {
   return store;
 }
 
-const indexes = (sequenced: readonly SequencedEntry[]) => sequenced.map(({ index }) => index);
+const indexes = (sequenced: readonly (SequencedEntry | undefined)[]) => sequenced.map((entry) => entry?.index);
 
 /** A gate before every append: a test decides when the batch that is being written may continue. */
 function gateAppends(store: LogStore) {
@@ -61,13 +61,13 @@ test("entries get consecutive indexes in the order of submission, and a durable 
   ]);
   assert.deepEqual(indexes(first), [0, 1, 2]);
   assert.deepEqual(indexes([...second, ...third]), [3, 4, 5]);
-  assert.ok([...first, ...second, ...third].every(({ isNew, index, head }) => isNew && head.size > index));
+  assert.ok([...first, ...second, ...third].every((entry) => entry?.isNew && entry.head.size > entry.index));
   assert.deepEqual(await store.readHead(), third[0]?.head);
   assert.deepEqual(sequencer.head, third[0]?.head);
   assert.deepEqual(await sequencer.submit([]), []);
   const leaves = await checkWholeLog(store);
   assert.deepEqual(
-    [...first, ...second, ...third].map(({ leafHash }) => encodeHex(leafHash)),
+    [...first, ...second, ...third].map((entry) => entry && encodeHex(entry.leafHash)),
     leaves,
   );
 });
@@ -80,7 +80,7 @@ test("a repeated statement gets its first index, whether that is in the log, in 
   const [mixed, beside] = await Promise.all([sequencer.submit([b, a, b, c]), sequencer.submit([c, b])]);
   assert.deepEqual(indexes(mixed), [1, 0, 1, 2]);
   assert.deepEqual(
-    mixed.map(({ isNew }) => isNew),
+    mixed.map((entry) => entry?.isNew),
     [true, false, false, true],
   );
   assert.deepEqual(indexes(beside), [2, 1]);
@@ -122,7 +122,7 @@ test("entries of one turn of the event loop are one batch", async (t) => {
   const store = openStore(t);
   const sequencer = await openSequencer(store);
   const answers = await Promise.all(sampleEntries(30).map((entry) => sequencer.submit([entry])));
-  assert.deepEqual([...new Set(answers.flat().map(({ head }) => head.size))], [30]);
+  assert.deepEqual([...new Set(answers.flat().map((entry) => entry?.head.size))], [30]);
 });
 
 test("a request waits for others that are being checked, so that they share a head, but not for refused ones", async (t) => {
@@ -165,7 +165,7 @@ test("a submission larger than a batch is answered completely and in order", asy
     Array.from({ length: 40 }, (_, i) => i),
   );
   assert.deepEqual(indexes(small), [40]);
-  assert.ok(large.every(({ index, head }) => head.size > index));
+  assert.ok(large.every((entry) => entry && entry.head.size > entry.index));
   await checkWholeLog(store);
 });
 
@@ -256,7 +256,7 @@ test("a log with an invalid right edge is not opened", async (t) => {
 async function submitUntilAnswered(sequencer: Sequencer, entries: readonly AdmittedEntry[]): Promise<SequencedEntry[]> {
   for (let attempt = 0; ; attempt++) {
     try {
-      return await sequencer.submit(entries);
+      return (await sequencer.submit(entries)).map((entry) => entry ?? assert.fail());
     } catch (error) {
       const { code, facts } = error as { code: string; facts: { retry: boolean } };
       assert.ok(facts.retry, `${code} is no answer to try again on`);
@@ -287,7 +287,7 @@ for (const { step, when, error } of oneFault) {
   test(`nothing is lost or doubled when ${what}`, async (t) => {
     const store = createFaultyStore(openStore(t));
     const sequencer = await openSequencer(store);
-    const answers = await sequencer.submit(sampleEntries(250, "before"));
+    const answers = await submitUntilAnswered(sequencer, sampleEntries(250, "before"));
     const fault = { step, when, ...(error && { error }) };
     // The recovery steps run only after an append whose outcome is unknown.
     if (step !== "append" && step !== "findSeen") store.failNext({ step: "append", when });

@@ -39,7 +39,8 @@ export interface Sequencer {
   /**
    * Resolves, in the order of the entries, once all of them are durable. Entries that are still being checked are
    * passed as a promise: other requests wait for them briefly, to share a head. When it rejects, some entries may have
-   * been registered; submitting them again is safe and returns their index.
+   * been registered; submitting them again is safe and returns their index. An entry that `findOutdated` names gets
+   * undefined.
    * @param requestCount the number of requests that wait for these entries; default 1
    * @throws PUSHBACK when the queue is full; UNAVAILABLE_STOPPING after `close`; UNAVAILABLE_STORAGE, CONFLICT_SIZE and
    *   FATAL_INTERNAL (all of them: try again); FATAL_CLOCK; FATAL_CORRUPT; the reason for a stop
@@ -47,7 +48,7 @@ export interface Sequencer {
   submit(
     entries: readonly AdmittedEntry[] | Promise<readonly AdmittedEntry[]>,
     requestCount?: number,
-  ): Promise<SequencedEntry[]>;
+  ): Promise<(SequencedEntry | undefined)[]>;
   /**
    * Registers an entry that `createEntry` derives from all before it; other entries wait meanwhile.
    * @throws as `submit`
@@ -85,7 +86,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
         const sequenced = await writeLock.run(() => writer.write(batch.map(({ entry }) => entry)));
         lastFailure = undefined;
         batch.forEach(({ submission, position }, i) => {
-          const result = sequenced[i] as SequencedEntry | AttestryError;
+          const result = sequenced[i];
           if (result instanceof AttestryError) submission.reject(result);
           else submission.setResult(position, result);
         });
@@ -114,7 +115,7 @@ export async function createSequencer(options: SequencerOptions): Promise<Sequen
       if (refusal !== undefined) return refusal;
       return lastFailure !== undefined && performance.now() - lastFailure.time < 10_000 ? lastFailure.error : undefined;
     },
-    async submit(input, requestCount = 1): Promise<SequencedEntry[]> {
+    async submit(input, requestCount = 1): Promise<(SequencedEntry | undefined)[]> {
       const entries = input instanceof Promise ? await batchWindow.trackIncoming(input) : input;
       if (isClosed) throw new AttestryError("UNAVAILABLE_STOPPING");
       if (entries.length === 0) return [];
@@ -156,19 +157,19 @@ interface QueuedEntry {
 
 /** Collects the results of one `submit`, whose entries may be in several batches. */
 interface Submission {
-  setResult(position: number, sequenced: SequencedEntry): void;
+  setResult(position: number, sequenced: SequencedEntry | undefined): void;
   reject(error: unknown): void;
 }
 
 function createSubmission(
   length: number,
-  resolve: (results: SequencedEntry[]) => void,
+  resolve: (results: (SequencedEntry | undefined)[]) => void,
   reject: (e: unknown) => void,
 ): Submission {
-  const results = new Array<SequencedEntry>(length);
+  const results = new Array<SequencedEntry | undefined>(length);
   let remainingCount = length;
   return {
-    setResult(position: number, sequenced: SequencedEntry): void {
+    setResult(position, sequenced): void {
       results[position] = sequenced;
       remainingCount -= 1;
       if (remainingCount === 0) resolve(results);

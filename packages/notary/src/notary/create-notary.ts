@@ -32,11 +32,10 @@ import { createReadinessCheck } from "../log/readiness.ts";
 import { createCheckPool } from "../log/signatures/check-pool.ts";
 import { createMapRoots, type MapRootsOptions } from "../log/status/map-roots.ts";
 import { createStatusProofs } from "../log/status/status-proofs.ts";
-import type { CurrentHead } from "../log/store/log-store.ts";
+import type { AdmittedEntry, CurrentHead } from "../log/store/log-store.ts";
 import { createAnchoring } from "./anchoring/anchoring.ts";
 import type { LedgerConfig } from "./anchoring/ledger-config.ts";
 import { listOtherOrganizations } from "./anchoring/trust-sources.ts";
-import { createBatchSource } from "./entry-summaries.ts";
 import { loadLatencyHistory } from "./metrics/latency-history.ts";
 import { createMetrics } from "./metrics/notary-metrics.ts";
 import { createHistory } from "./metrics/status-history.ts";
@@ -60,7 +59,7 @@ import { createRestrictedModeWatch, type RestrictedModeWatch } from "./restricte
 import { startSequencing } from "./sequencing.ts";
 import { addStatusGauges } from "./status-gauges.ts";
 import { createTaskGate } from "./task-gate.ts";
-import { createVersionChecks } from "./version-check.ts";
+import { findOutdated } from "./versions/preconditions.ts";
 
 /**
  * Opens the log of a data folder, or creates one.
@@ -177,8 +176,12 @@ async function assembleNotary(
   const onHead = (head: CurrentHead): void => witnesses.client?.publish(head);
   const sequencingDeps = { folder, store, reader, signer, continuity, mismatches, metrics, onHead, logger };
   const { sequencer, logState, digestIndex, getSignedHeads, unconfirmedSeconds } = await startSequencing(
-    // A log that has stopped for good reports why it stopped, and not a pause, since ending the pause would not help.
-    { ...sequencingDeps, checkNotPaused: () => (canRegister() ? pause.check() : undefined) },
+    {
+      ...sequencingDeps,
+      // A log that has stopped for good reports why it stopped, and not a pause, since ending the pause would not help.
+      checkNotPaused: () => (canRegister() ? pause.check() : undefined),
+      findOutdated: (batch, size): Promise<Set<AdmittedEntry>> => findOutdated({ digestIndex, entries }, batch, size),
+    },
     options,
     resources,
   );
@@ -279,9 +282,8 @@ async function assembleNotary(
   const statusesOf: Notary["statusesOf"] = (foundEntries) =>
     readStatuses({ entries, freshness, issuers, listIssuers, notaryKeys: getOwnKeys }, foundEntries);
   const register = createRegistration({
-    startVersionCheck: createVersionChecks((statements) =>
-      createBatchSource({ find, statusesOf, entry: entries.read }, digestIndex, sequencer.head.size, statements),
-    ),
+    versions: { store, sequencer, digestIndex, entries, freshness },
+    isNotaryKey: (key) => getOwnKeys().has(key),
     admission: storage.isShared ? withIssuerRefresh(admission, issuers) : admission,
     sequencer,
     metrics,

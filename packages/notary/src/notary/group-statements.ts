@@ -3,7 +3,7 @@
  * registered together, since a registration costs the main thread about the same for one statement as for many.
  */
 import { isAttestryError } from "@attestry/core";
-import type { StatementSource } from "../log/admission.ts";
+import type { Declaration, StatementSource } from "../log/admission.ts";
 import type { Notary } from "./notary.ts";
 
 export interface StatementReceipt {
@@ -16,6 +16,7 @@ export interface StatementReceipt {
 
 interface PendingRegistration {
   readonly statement: Uint8Array;
+  readonly declaration: Declaration;
   resolve(result: StatementReceipt): void;
   reject(error: unknown): void;
 }
@@ -26,16 +27,24 @@ interface PendingRegistration {
  */
 const maxGroupSize = 64;
 
-/** The returned function rejects if the statement is refused, and with the errors of `Notary.register`. */
+/**
+ * The returned function rejects if the statement is refused, and with the errors of `Notary.register`. The statements of
+ * one request stay in one group, if they are passed in one turn.
+ */
 export function createGroupedRegistration(
   notary: Pick<Notary, "register" | "wholeReceipts">,
   source: StatementSource = {},
-): (statement: Uint8Array) => Promise<StatementReceipt> {
+): (statement: Uint8Array, declaration?: Declaration) => Promise<StatementReceipt> {
   const queue: PendingRegistration[] = [];
 
   async function registerGroup(group: readonly PendingRegistration[]): Promise<void> {
     const statements = group.map(({ statement }) => statement);
-    const { outcomes, head } = await notary.register(statements, { ...source, requestCount: group.length });
+    const declarations = group.map(({ declaration }) => declaration);
+    const { outcomes, head } = await notary.register(statements, {
+      ...source,
+      declarations,
+      requestCount: group.length,
+    });
     const accepted: (Omit<StatementReceipt, "receipt"> & Pick<PendingRegistration, "resolve">)[] = [];
     for (const [position, outcome] of outcomes.entries()) {
       const { resolve, reject } = group[position] as PendingRegistration;
@@ -61,11 +70,16 @@ export function createGroupedRegistration(
   }
 
   function flushQueue(): void {
-    while (queue.length > 0) startGroup(queue.splice(0, maxGroupSize));
+    while (queue.length > 0) {
+      const lastRequest = queue[maxGroupSize - 1]?.declaration.request;
+      let length = maxGroupSize;
+      while (lastRequest !== undefined && queue[length]?.declaration.request === lastRequest) length++;
+      startGroup(queue.splice(0, length));
+    }
   }
 
-  return (statement) =>
+  return (statement, declaration = {}) =>
     new Promise((resolve, reject) => {
-      if (queue.push({ statement, resolve, reject }) === 1) setImmediate(flushQueue);
+      if (queue.push({ statement, declaration, resolve, reject }) === 1) setImmediate(flushQueue);
     });
 }

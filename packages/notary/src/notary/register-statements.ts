@@ -1,11 +1,11 @@
 /** Registers the statements of a request: admits each by itself, sequences them together, and answers with one head. */
 import { isAttestryError } from "@attestry/core";
 import type { Logger } from "pino";
-import type { Admission, AdmissionResult, StatementSource } from "../log/admission.ts";
-import type { SequencedEntry, Sequencer } from "../log/sequencer.ts";
-import type { AdmittedEntry, CurrentHead } from "../log/store/log-store.ts";
+import type { StatementSource } from "../log/admission.ts";
+import type { SequencedEntry } from "../log/sequencer.ts";
+import type { CurrentHead } from "../log/store/log-store.ts";
+import { type Decision, type DecisionDeps, decideStatements } from "./decide-statements.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
-import type { VersionCheck } from "./version-check.ts";
 import type { WitnessClient } from "./witness/witness-client.ts";
 
 /** The result for one statement of a request. */
@@ -19,10 +19,7 @@ export interface RegistrationResult {
   readonly head: CurrentHead;
 }
 
-export interface RegistrationDeps {
-  readonly admission: Admission;
-  readonly startVersionCheck: () => VersionCheck;
-  readonly sequencer: Sequencer;
+export interface RegistrationDeps extends DecisionDeps {
   readonly metrics: Metrics;
   readonly logger: Logger;
   readonly getWitnessClient: () => WitnessClient | undefined;
@@ -33,11 +30,11 @@ export interface RegistrationDeps {
 export function createRegistration(
   deps: RegistrationDeps,
 ): (statements: readonly Uint8Array[], origin?: StatementSource) => Promise<RegistrationResult> {
-  const { admission, sequencer, metrics, logger, getWitnessClient, witnessTimeoutMs } = deps;
+  const { sequencer, metrics, logger, getWitnessClient, witnessTimeoutMs } = deps;
   for (const outcome of ["new", "known"]) metrics.registrations.inc({ outcome }, 0); // so that the time series starts at zero
 
-  function countRefusals(admitted: readonly AdmissionResult[]): void {
-    for (const result of admitted) {
+  function countRefusals(decisions: readonly Decision[]): void {
+    for (const result of decisions) {
       if (!("error" in result)) continue;
       if (isAttestryError(result.error)) metrics.refusals.inc({ code: result.error.code });
       else logger.error({ err: result.error }, "admission failed");
@@ -61,29 +58,21 @@ export function createRegistration(
     return (await client.awaitCosigned(newestHead.size, witnessTimeoutMs)) ?? newestHead;
   }
 
-  return async (statements, source) => {
+  return async (statements, source = {}) => {
     const startedAt = performance.now();
-    const requestCount = source?.requestCount ?? 1;
-    using versionCheck = source?.isOwnEvent || source?.revive ? undefined : deps.startVersionCheck();
-    const signed = admission.admit(statements, source);
-    const pendingAdmission = versionCheck === undefined ? signed : signed.then(versionCheck.apply);
-    const sequenced = await sequencer.submit(pendingAdmission.then(entriesOf), requestCount);
-    const admitted = await pendingAdmission;
-    countRefusals(admitted);
-    let nextPosition = 0;
-    const outcomes = admitted.map((entry): RegistrationOutcome => {
-      if ("error" in entry) return entry;
-      const { index, leafHash, isNew } = sequenced[nextPosition++] as SequencedEntry;
-      return { index, leafHash, isNew };
-    });
+    const decisions = await decideStatements(deps, statements, source);
+
+    const sequenced = decisions.filter((decision) => "index" in decision);
+    countRefusals(decisions);
     countRegistrations(sequenced);
+    const outcomes = decisions.map((decision): RegistrationOutcome => {
+      if ("error" in decision) return decision;
+      return { index: decision.index, leafHash: decision.leafHash, isNew: decision.isNew };
+    });
+
     const head = await awaitCoveringHead(sequenced);
     const seconds = (performance.now() - startedAt) / 1000;
-    for (let request = 0; request < requestCount; request++) metrics.registrationSeconds.observe(seconds);
+    for (let request = 0; request < (source.requestCount ?? 1); request++) metrics.registrationSeconds.observe(seconds);
     return { outcomes, head };
   };
-}
-
-function entriesOf(admitted: readonly AdmissionResult[]): AdmittedEntry[] {
-  return admitted.filter((result): result is AdmittedEntry => "entry" in result);
 }

@@ -10,7 +10,7 @@ import { createDigestIndex, type WritableDigestIndex } from "../log/map/digest-i
 import { loadLogState, type WritableLogState } from "../log/map/log-state.ts";
 import type { MismatchTracker } from "../log/map/mismatches.ts";
 import type { OpenedLog } from "../log/open-log.ts";
-import { createSequencer, type Sequencer } from "../log/sequencer.ts";
+import { createSequencer, type Sequencer, type SequencerOptions } from "../log/sequencer.ts";
 import type { CurrentHead } from "../log/store/log-store.ts";
 import type { Metrics } from "./metrics/notary-metrics.ts";
 import type { Notary, NotaryOptions } from "./notary.ts";
@@ -22,6 +22,7 @@ export interface SequencingDeps extends Pick<OpenedLog, "store" | "signer"> {
   readonly continuity: ContinuityCheck;
   /** As `SequencerOptions.checkNotPaused`. */
   readonly checkNotPaused: () => void;
+  readonly findOutdated: NonNullable<SequencerOptions["findOutdated"]>;
   readonly mismatches: MismatchTracker;
   readonly metrics: Metrics;
   /** Gets each new head of a log that has entries. */
@@ -57,6 +58,7 @@ export async function startSequencing(
     checkHead: (head) => signer.checkCurrent(head),
     findRefusal: () => continuity.refusal,
     checkNotPaused: deps.checkNotPaused,
+    findOutdated: deps.findOutdated,
     checkClock: async () => clockCheck?.check(),
     ...(options.clockIsRight === true && {
       createClockCorrection: async (lastHead, time) => {

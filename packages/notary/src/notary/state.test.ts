@@ -9,6 +9,7 @@ import { createIssuer, temporaryFolder } from "../../../server/test-kit/notary.t
 import { createNotaryState, padFacts } from "../log/map/notary-state.ts";
 import { createNotary } from "./create-notary.ts";
 
+const subject = "record 17";
 const contentType = "application/vnd.attestry.test";
 const valueFor = (n: number | string) => sha256(encodeUtf8(`value ${n}`));
 const secret = valueFor("secret");
@@ -22,7 +23,7 @@ async function open(t: TestContext, data = temporaryFolder(t), issuer = createIs
   // The map must hold whatever is in the log, and earlier versions admitted events from any key.
   const submit = async (bytes: Uint8Array) =>
     ((await notary.register([bytes], { isSignedHere: true })).outcomes[0] as { index: number }).index;
-  const state = async (stated: StatedFact[]) => submit(await issuer.statement({ contentType, facts: stated }));
+  const state = async (stated: StatedFact[]) => submit(await issuer.statement({ subject, contentType, facts: stated }));
   const read = async (name: string) => (await facts.read([name]))[0]!;
   const set = async (name: string, n: number | string) => state([facts.nextVersion(await read(name), valueFor(n))]);
   return { data, notary, issuer, own, facts, submit, state, read, set };
@@ -55,18 +56,18 @@ test("an event that was decided on an outdated fact does not count at all", asyn
   await state(late);
   assert.equal(await own.compareFacts(late), "others");
   assert.deepEqual([(await read("owner")).value, (await read("price")).value], [valueFor(2), undefined]);
-  assert.deepEqual(await own.listEventIndexes(contentType, "record 17"), [first]);
+  assert.deepEqual(await own.listEventIndexes(contentType, subject), [first]);
 });
 
 test("an old event does not become the newest when resubmitted with its other valid ECDSA signature", async (t) => {
   const { own, issuer, submit, state } = await open(t);
-  const old = await issuer.statement({ contentType });
+  const old = await issuer.statement({ subject, contentType });
   const indexes = [await submit(old), await state([])];
   const order = 0xffffffff00000000ffffffffffffffffbce6faada7179e84f3b9cac2fc632551n;
   const s = BigInt(`0x${encodeHex(parseStatement(old).signature.subarray(32))}`);
   const twin = concatBytes(old.subarray(0, -32), decodeHex((order - s).toString(16).padStart(64, "0")));
   assert.equal(await submit(twin), 2);
-  assert.deepEqual(await own.listEventIndexes(contentType, "record 17"), indexes);
+  assert.deepEqual(await own.listEventIndexes(contentType, subject), indexes);
 });
 
 test("whatever happens to the map's file, the answer is that of the log", async (t) => {

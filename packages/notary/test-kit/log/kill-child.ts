@@ -50,7 +50,9 @@ async function submitUntilKilled(submitter: number): Promise<void> {
     });
     const sequenced = await sequencer.submit(names.map((n) => sampleEntry(`${word}-${submitter}-${n}`)));
     // Written synchronously and in one piece, so every line that the parent reads was acknowledged.
-    const lines = sequenced.map(({ index, leafHash, head }) => `${index} ${encodeHex(leafHash)} ${head.size}\n`);
+    const lines = sequenced
+      .filter((entry) => entry !== undefined)
+      .map(({ index, leafHash, head }) => `${index} ${encodeHex(leafHash)} ${head.size}\n`);
     writeSync(1, lines.join(""));
     reach("answer");
   }

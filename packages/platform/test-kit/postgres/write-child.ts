@@ -32,7 +32,8 @@ async function submitUntilEnd(submitter: number): Promise<void> {
       made += 1;
       return Math.random() < 0.1 ? `common-${made}` : `${word}-${submitter}-${made}`;
     });
-    const sequenced = await sequencer.submit(names.map((name) => sampleEntry(name)));
+    const answers = await sequencer.submit(names.map((name) => sampleEntry(name)));
+    const sequenced = answers.filter((answer) => answer !== undefined);
     // Written synchronously and in one piece, so every line that the parent reads was acknowledged.
     const lines = sequenced.map(
       ({ index, leafHash, isNew, head }) =>

@@ -5,7 +5,7 @@ import type { TestContext } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import type { Role } from "../../../notary/src/access/roles.ts";
 import type { ServerOptions } from "../../src/app/server.ts";
-import { postJson, startTestServer, type TestServer } from "../notary.ts";
+import { createNumbering, postJson, startTestServer, type TestServer } from "../notary.ts";
 
 export interface VaultServer extends TestServer {
   /** Sends a request with that token; by default with the data folder's token. */
@@ -57,7 +57,8 @@ export async function startVaultServer(t: TestContext, options: Partial<ServerOp
       ...(body === undefined ? {} : { body: (isJson ? JSON.stringify(body) : body) as BodyInit, duplex: "half" }),
     });
   };
-  const statementOf: VaultServer["statementOf"] = (content, subject = "record 17") =>
+  const numberOf = createNumbering();
+  const statementOf: VaultServer["statementOf"] = (content, subject = numberOf(content)) =>
     server.issuer.statement({ digest: sha256(content), subject });
   const begin: VaultServer["begin"] = async (headers, token = server.token) => {
     const response = await ask("POST", "/v1/uploads", { token, headers: { ...tus, ...headers } });
@@ -99,7 +100,9 @@ export async function startVaultServer(t: TestContext, options: Partial<ServerOp
       const patched = await patch(path, 0, content);
       assert.equal(patched.status, 204, await patched.text());
       assert.equal(patched.headers.get("attestry-content-hash"), encodeHex(sha256(content)));
-      const committed = await commit(path, await statementOf(content, subject));
+      const statement = await statementOf(content, subject);
+      if (subject !== undefined) await server.notary.register([statement], { addPage: true });
+      const committed = await commit(path, statement);
       assert.equal(committed.status, 200, await committed.clone().text());
       return (await committed.json()) as ObjectJson;
     },

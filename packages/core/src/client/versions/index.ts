@@ -1,12 +1,12 @@
 /**
- * `@attestry/core/internal/versions`: the rules for registering, replacing and revoking an issuer's files. The command,
+ * `@attestry/core/internal/versions`: the rules for replacing and revoking an issuer's files. The command,
  * the library, the portal and the server all use these functions, so keys and tokens follow the same rules.
  */
 
 export { printedNumberOf, recordNumberOf } from "../record-number.ts";
-export { checkMayRegister } from "./check-registration.ts";
 export { type EntrySource, entrySourceOf, hasEnded, mayBeInForce } from "./entry-source.ts";
 export { findRelatives, type KnownRelatives } from "./find-relatives.ts";
+export { checkOneSuccessor, describeEnding } from "./one-successor.ts";
 export {
   type EndingPlan,
   type EndingRequest,

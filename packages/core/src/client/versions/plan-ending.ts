@@ -6,10 +6,13 @@ import type { Statement } from "../../statement/statement.ts";
 import type { EntrySummary } from "../api-types.ts";
 import { maxLookedUp } from "../look-up.ts";
 import { recordNumberOf } from "../record-number.ts";
-import { checkOneSuccessor, maxEndings } from "./check-registration.ts";
 import { type EndingClaims, findOriginalRevocation, replacementOf, revocationOf } from "./ending-claims.ts";
 import { type EntrySource, type IssuerEntry, leafHashHexOf, readEntry } from "./entry-source.ts";
 import { findRelatives, type KnownRelatives, type Relatives } from "./find-relatives.ts";
+import { checkOneSuccessor } from "./one-successor.ts";
+
+/** The most revocations and replacements of one entry that are read. */
+const maxEndings = 16;
 
 /**
  * Which entries end with the target: `all` its relatives, its copies in the same `record`, or `only` the target. Without

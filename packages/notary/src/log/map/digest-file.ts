@@ -7,7 +7,7 @@ import { open } from "node:fs/promises";
 import { concatBytes, encodeUtf8, equalBytes, type Signer, sha256, verifySignature } from "@attestry/core";
 import type { CoveredTree } from "./map-file.ts";
 
-/** The index records of consecutive entries: 12 bytes for each. */
+/** The index records of consecutive entries: two for each entry, of 12 bytes each. */
 export interface DigestBlock {
   /**
    * Returns the records that begin with that byte, and perhaps others; undefined if the file was changed.
@@ -29,6 +29,8 @@ export interface DigestFile {
 }
 
 export const recordLength = 12;
+/** The bytes of one entry's records. */
+export const entryLength = 2 * recordLength;
 const pageCount = 256;
 /** The length of a page's slot in the header: the page's end offset (4 bytes), then its checksum. */
 const slotLength = 20;
@@ -45,9 +47,9 @@ const checksumOf = (page: Uint8Array): Uint8Array => sha256(page).subarray(0, sl
 
 /** @param blockLength entries in a block */
 export function createDigestFile(path: string, signer: Signer, blockLength: number): DigestFile {
-  const startOf = (blockNumber: number): number => blockNumber * (headerLength + blockLength * recordLength);
+  const startOf = (blockNumber: number): number => blockNumber * (headerLength + blockLength * entryLength);
   const toBeSigned = (blockNumber: number, header: Buffer): Uint8Array =>
-    concatBytes(encodeUtf8(`attestry digest file 1\n${blockNumber}\n`), header.subarray(0, signatureOffset));
+    concatBytes(encodeUtf8(`attestry digest file 2\n${blockNumber}\n`), header.subarray(0, signatureOffset));
 
   /** Bytes that cannot be read are returned as zeros, which then fail the caller's check. */
   async function readAt(position: number, length: number): Promise<Buffer> {

@@ -8,7 +8,7 @@ import { createIssuer, temporaryFolder } from "../../../../server/test-kit/notar
 import { createNotary } from "../../notary/create-notary.ts";
 import { createLogReader } from "../log-reader.ts";
 import { openLogStore } from "../store/open-log-store.ts";
-import { createDigestIndex, digestIndexKeyOf } from "./digest-index.ts";
+import { createDigestIndex, digestIndexKeyOf, subjectIndexKeyOf } from "./digest-index.ts";
 import { createMismatchTracker } from "./mismatches.ts";
 import { describeStoredItem } from "./stored-item.ts";
 
@@ -45,7 +45,9 @@ test("every entry of a file is found, whatever happens to the index file", async
     const all = { from: 0, to: head.size, limit: 10 };
     const below = (indexes: number[]): number[] => indexes.filter((one) => one < head.size);
     const keys = [0, 1, 3].map((file) => digestIndexKeyOf(digestOf(file), clerk.name));
-    if (scansFirst) assert.deepEqual(await index.findNewest(keys, 8), [6, 7, -1]);
+    if (scansFirst) assert.deepEqual(keys.map(await index.openFilter(8)), [true, true, false]);
+    assert.deepEqual(await index.lookUp(subjectIndexKeyOf("record 5", clerk.name), all), [5]);
+    assert.deepEqual(await index.lookUp(subjectIndexKeyOf("record 5", other.name), all), []);
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(0)), all), below([9, 6, 3, 0]));
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(1)), all), below([7, 4, 1]));
     assert.deepEqual(await index.lookUp(digestIndexKeyOf(digestOf(2)), all), below([8, 5, 2]));

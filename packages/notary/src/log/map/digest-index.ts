@@ -1,17 +1,18 @@
 /**
- * Finds every entry that has a given file hash. A verifier concludes from this search that a file was never registered,
- * or which entry was its first, so it must not depend on the database's look-up rows. Instead, this index is built from
- * proved entries.
+ * Finds every entry that has a given file hash or subject. A verifier concludes from this search that a file was never
+ * registered, or which entry was its first, so it must not depend on the database's look-up rows. Instead, this index is
+ * built from proved entries.
  */
 
-import { AttestryError, concatBytes, encodeHex, type Signer } from "@attestry/core";
+import { AttestryError, type Signer } from "@attestry/core";
 import { createLock } from "@attestry/core/lock";
 import { parseIfStatement } from "@attestry/core/map";
 import { alwaysAwaited, withTimeout, yieldToRequests } from "@attestry/platform/internal/system";
 import type { Logger } from "pino";
-import { digestKey, issuerKey } from "../look-up-keys.ts";
+import { digestKey, issuerKey, lookUpKeys, subjectKey } from "../look-up-keys.ts";
 import { type AdmittedEntry, entriesPerRun, type LookUpRange, lookUpKeyBytes } from "../store/log-store.ts";
-import { createDigestFile, type DigestBlock, recordLength } from "./digest-file.ts";
+import { createDigestFile, type DigestBlock, entryLength, recordLength } from "./digest-file.ts";
+import { createKeyFilter } from "./key-filter.ts";
 import type { CoveredTree } from "./map-file.ts";
 import type { MismatchTracker } from "./mismatches.ts";
 import { isTreePrefix, type ProofSource, readProvedRuns } from "./read-proved.ts";
@@ -19,20 +20,19 @@ import { isTreePrefix, type ProofSource, readProvedRuns } from "./read-proved.ts
 export interface DigestIndex {
   /**
    * The indexes of the entries under a key, newest first. It may return entries of other files, but leaves none out.
-   * @param key from `digestIndexKeyOf`
+   * @param key from `digestIndexKeyOf` or `subjectIndexKeyOf`
    * @throws UNAVAILABLE_STORAGE while the index is being built; FATAL_CORRUPT when an entry that it needs is damaged
    */
   lookUp(key: Uint8Array, range: Omit<LookUpRange, "order">): Promise<number[]>;
+  /**
+   * Returns a quick test of whether an entry below `to` may have a key. It never denies a key that `lookUp` would find.
+   * The first call reads the whole index.
+   * @throws as `lookUp`
+   */
+  openFilter(to: number): Promise<(key: Uint8Array) => boolean>;
 }
 
 export interface WritableDigestIndex extends DigestIndex {
-  /**
-   * For each key, the index of the newest entry below `to` that may have it; -1 if no entry has it. This reads the whole
-   * index once, which is faster than a `lookUp` for each of many keys.
-   * @param keys from `digestIndexKeyOf`, with an issuer
-   * @throws as `lookUp`
-   */
-  findNewest(keys: readonly Uint8Array[], to: number): Promise<number[]>;
   /** Adds entries that this process has just appended, so that they need not be read again. */
   onAppended(from: number, entries: readonly Pick<AdmittedEntry, "lookUpKeys">[], covered: CoveredTree): void;
   close(): Promise<void>;
@@ -44,11 +44,11 @@ export interface DigestIndexOptions extends ProofSource {
   readonly file: { readonly path: string; readonly signer: Signer };
   readonly mismatches: MismatchTracker;
   readonly logger: Pick<Logger, "error">;
-  /** Entries in a block: at most 65,536. */
+  /** Entries in a block: a power of two, and at most 65,536. */
   readonly blockLength?: number;
 }
 
-/** Offsets in a record. It holds prefixes of an entry's digest key and issuer key, then its position in the block. */
+/** Offsets in a record. It holds prefixes of an entry's digest key or subject key and of its issuer key, then its position in the block. */
 const issuerOffset = 6;
 const positionOffset = 10;
 /** Milliseconds that a search waits for the index to catch up. */
@@ -59,10 +59,24 @@ const mismatchItem = { part: "log", kind: "digest-index" };
 
 /** The prefix of the index records for the file with that hash: those of one issuer, or of all issuers. */
 export function digestIndexKeyOf(digest: Uint8Array, issuer?: string): Uint8Array {
-  const digestPrefix = digestKey(digest).subarray(0, issuerOffset);
-  return issuer === undefined
-    ? digestPrefix
-    : concatBytes(digestPrefix, issuerKey(issuer).subarray(0, positionOffset - issuerOffset));
+  return issuer === undefined ? digest.subarray(0, issuerOffset) : joinKeys(digestKey(digest), 0, issuerKey(issuer), 0);
+}
+
+export function subjectIndexKeyOf(subject: string, issuer: string): Uint8Array {
+  return joinKeys(subjectKey(subject), 0, issuerKey(issuer), 0);
+}
+
+/** An entry's `digestIndexKeyOf` and `subjectIndexKeyOf`, cut from its look-up keys. */
+export function indexKeysOf(keys: Uint8Array): [digest: Uint8Array, subject: Uint8Array] {
+  return [joinKeys(keys, 0, keys, lookUpKeyBytes), joinKeys(keys, 2 * lookUpKeyBytes, keys, lookUpKeyBytes)];
+}
+
+/** Copies byte by byte, since views of the two keys would cost several times as much. */
+function joinKeys(value: Uint8Array, valueAt: number, issuer: Uint8Array, issuerAt: number): Uint8Array {
+  const key = new Uint8Array(positionOffset);
+  for (let byte = 0; byte < positionOffset; byte++)
+    key[byte] = (byte < issuerOffset ? value[valueAt + byte] : issuer[issuerAt + byte - issuerOffset]) ?? 0;
+  return key;
 }
 
 /** Creates the index. Its file and the log are not read until they are needed. */
@@ -74,6 +88,10 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
   let currentRecords = Buffer.alloc(0);
   let size = 0;
   const writeLock = createLock();
+  const filter = createKeyFilter();
+  /** The numbers of the blocks that were loaded from the file, and whose keys the filter lacks so far. */
+  const unfilteredBlocks = new Set<number>();
+  const filterLock = createLock();
   let catchingUp: Promise<void> | undefined;
   /** How many searches wait for `catchingUp`. */
   let waitingCount = 0;
@@ -85,21 +103,23 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     if (!isClosed) logger.error({ err }, "the index of files' hashes could not be updated");
   }
 
-  /** @param keys the entry's digest key, then its issuer key */
+  /** @param keys the entry's look-up keys */
   function add(keys: Uint8Array, covered: CoveredTree): void {
     const position = size % blockLength;
     if (position === 0) {
-      const records = Buffer.alloc(blockLength * recordLength);
+      const records = Buffer.alloc(blockLength * entryLength);
       blocks.push({
-        read: async (_firstByte, entryCount) => records.subarray(0, entryCount * recordLength),
+        read: async (_firstByte, entryCount) => records.subarray(0, entryCount * entryLength),
         readAll: async () => records,
       });
       currentRecords = records;
     }
-    const offset = position * recordLength;
-    for (let byte = 0; byte < positionOffset; byte++)
-      currentRecords[offset + byte] = keys[byte < issuerOffset ? byte : lookUpKeyBytes + byte - issuerOffset] ?? 0;
-    currentRecords.writeUInt16BE(position, offset + positionOffset);
+    let offset = position * entryLength;
+    for (const key of indexKeysOf(keys)) {
+      currentRecords.set(key, offset);
+      offset = currentRecords.writeUInt16BE(position, offset + positionOffset);
+      filter.add(key, size);
+    }
     size += 1;
     if (size % blockLength !== 0) return;
     const currentBlocks = blocks;
@@ -116,7 +136,9 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
       const blockNumber = blocks.length;
       const block = await file.load(blockNumber);
       if (block === undefined || !(await isTreePrefix(options, block.covered, head()))) return;
-      if (blocks.length === blockNumber) size = blocks.push(block) * blockLength;
+      if (blocks.length !== blockNumber) continue;
+      size = blocks.push(block) * blockLength;
+      unfilteredBlocks.add(blockNumber);
     }
   }
 
@@ -155,6 +177,7 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     isFileDamaged = true;
     blocks = blocks.slice(0, blockNumber);
     size = blockNumber * blockLength;
+    for (const number of unfilteredBlocks) if (number >= blockNumber) unfilteredBlocks.delete(number);
     mismatches.clear(mismatchItem);
   }
 
@@ -165,47 +188,46 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
     const indexes = [] as number[];
     if (size < to) return lookUp(key, range); // another search has discarded a block
     for (let blockNumber = Math.ceil(to / blockLength) - 1; (blockNumber + 1) * blockLength > from; blockNumber--) {
-      const records = await currentBlocks[blockNumber]?.read(key[0] as number, to - blockNumber * blockLength);
+      const start = blockNumber * blockLength;
+      if (!unfilteredBlocks.has(blockNumber) && !filter.mayHave(key, start, start + blockLength)) continue;
+      const records = await currentBlocks[blockNumber]?.read(key[0] as number, to - start);
       if (records === undefined) {
         discard(currentBlocks, blockNumber);
         return lookUp(key, range);
       }
       for (const position of positionsOf(key, records).reverse()) {
-        const index = blockNumber * blockLength + position;
+        const index = start + position;
         if (index >= from && index < to && indexes.push(index) === limit) return indexes;
       }
     }
     return indexes;
   }
 
-  async function findNewest(keys: readonly Uint8Array[], to: number): Promise<number[]> {
+  async function openFilter(to: number): Promise<(key: Uint8Array) => boolean> {
     await awaitSize(to);
-    const currentBlocks = blocks;
-    if (size < to) return findNewest(keys, to); // another search has discarded a block
+    if (unfilteredBlocks.size > 0) await filterLock.run(filterSavedBlocks);
+    // A block may have been discarded meanwhile.
+    return size < to || unfilteredBlocks.size > 0 ? openFilter(to) : (key) => filter.mayHave(key, 0, to);
+  }
 
-    const digestPrefixes = new Set(keys.map((key) => Buffer.from(key).readUIntBE(0, issuerOffset)));
-    const newestByKey = new Map<string, number>();
-    for (let blockNumber = 0; blockNumber * blockLength < to; blockNumber++) {
+  async function filterSavedBlocks(): Promise<void> {
+    for (const blockNumber of unfilteredBlocks) {
+      const currentBlocks = blocks;
       const records = await currentBlocks[blockNumber]?.readAll();
-      if (records === undefined) {
-        discard(currentBlocks, blockNumber);
-        return findNewest(keys, to);
-      }
-      for (let offset = 0; offset < records.length; offset += recordLength) {
-        if (!digestPrefixes.has(records.readUIntBE(offset, issuerOffset))) continue;
-        const index = blockNumber * blockLength + records.readUInt16BE(offset + positionOffset);
-        if (index < to) newestByKey.set(records.toString("hex", offset, offset + positionOffset), index);
-      }
+      if (records === undefined) return discard(currentBlocks, blockNumber);
+
+      for (let offset = 0; offset < records.length; offset += recordLength)
+        filter.add(records.subarray(offset, offset + issuerOffset), blockNumber * blockLength);
+      unfilteredBlocks.delete(blockNumber);
       await yieldToRequests(alwaysAwaited);
     }
-    return keys.map((key) => newestByKey.get(encodeHex(key)) ?? -1);
   }
 
   return {
     lookUp,
-    findNewest,
+    openFilter,
     onAppended(from, entries, covered) {
-      if (from === size) for (const { lookUpKeys } of entries) add(lookUpKeys, covered);
+      if (from === size) for (const entry of entries) add(entry.lookUpKeys, covered);
       else if (from - Math.max(size, lastCatchUpIndex) > blockLength) {
         lastCatchUpIndex = from; // catch up now, so that the next search has few entries to read
         catchUp().catch(report);
@@ -221,12 +243,12 @@ export function createDigestIndex(options: DigestIndexOptions): WritableDigestIn
 
 function keysOf(entry: Uint8Array): Uint8Array {
   const statement = parseIfStatement(entry);
-  return statement ? concatBytes(digestKey(statement.digest), issuerKey(statement.issuer)) : new Uint8Array();
+  return statement ? lookUpKeys(statement) : new Uint8Array();
 }
 
 /**
  * The positions of the records with that key, in ascending order. The unused end of a block is zeros, which read as
- * position 0 again.
+ * position 0 again, and an entry's two records may be equal.
  */
 function positionsOf(key: Uint8Array, records: Buffer): number[] {
   const positions: number[] = [];
@@ -237,8 +259,7 @@ function positionsOf(key: Uint8Array, records: Buffer): number[] {
   ) {
     if (offset % recordLength !== 0) continue;
     const position = records.readUInt16BE(offset + positionOffset);
-    if (position <= (positions.at(-1) ?? -1)) break;
-    positions.push(position);
+    if (position > (positions.at(-1) ?? -1)) positions.push(position);
   }
   return positions;
 }

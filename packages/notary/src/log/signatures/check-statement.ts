@@ -34,6 +34,8 @@ export interface CheckedStatement extends AdmittedEntry, Pick<Statement, "issuer
   readonly chainId: string;
   /** Set if only the notary or a guard may sign it (`reservedSignerOf`), or if it says that the notary holds its key. */
   readonly isReserved?: true;
+  /** Whether it revokes or replaces an entry, or is a sealed copy that names its original. */
+  readonly namesOtherFile: boolean;
 }
 
 interface RefusedStatement {
@@ -123,6 +125,7 @@ function toCheckedStatement(statement: Statement, isSigned: boolean | undefined)
     key,
     chainId,
     isSigned,
+    namesOtherFile: (statement.relation ?? statement.original) !== undefined,
   };
   return (reservedSignerOf(statement) ?? statement.request) === undefined ? checked : { ...checked, isReserved: true };
 }

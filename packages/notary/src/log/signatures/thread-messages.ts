@@ -46,11 +46,12 @@ export function encodeCheckResults(results: readonly StatementCheckResult[]): Ui
       chainId,
       isSigned = null,
       isReserved = false,
+      namesOtherFile,
     } = result;
     const id = `${algorithm} ${key.kind} ${encodeHex(key.thumbprint)} ${issuer}`;
     const signer = signers.get(id) ?? { position: signers.size, issuer, algorithm, key };
     signers.set(id, signer);
-    return [entry, leafHash, issuedAt, lookUpKeys, signer.position, chainId, isSigned, isReserved];
+    return [entry, leafHash, issuedAt, lookUpKeys, signer.position, chainId, isSigned, isReserved, namesOtherFile];
   });
   const signerRows = [...signers.values()].map(({ issuer, algorithm, key }): CborValue => {
     return [issuer, algorithm, key.kind, key.thumbprint];
@@ -68,7 +69,7 @@ export function decodeCheckResults(message: Uint8Array): StatementCheckResult[] 
   }));
   return rows.map((row): StatementCheckResult => {
     if (row.length === 2) return { error: new AttestryError(row[0], row[1]) };
-    const [entry, leafHash, issuedAt, lookUpKeys, position, chainId, isSigned, isReserved] = row;
+    const [entry, leafHash, issuedAt, lookUpKeys, position, chainId, isSigned, isReserved, namesOtherFile] = row;
     const { issuer, algorithm, key } = signers[position] as Omit<MessageSigner, "position">;
     const checked = {
       entry,
@@ -80,6 +81,7 @@ export function decodeCheckResults(message: Uint8Array): StatementCheckResult[] 
       key,
       chainId,
       isSigned: isSigned ?? undefined,
+      namesOtherFile,
     };
     return isReserved ? { ...checked, isReserved } : checked;
   });
@@ -108,6 +110,7 @@ type StatementRow = [
   chainId: string,
   isSigned: boolean | null,
   isOwned: boolean,
+  namesOtherFile: boolean,
 ];
 
 function encode(value: CborValue): Uint8Array<ArrayBuffer> {

@@ -126,7 +126,8 @@ test("single statements that arrive together each get their own receipt or refus
   const statements: Uint8Array[] = await Promise.all(Array.from({ length: 70 }, () => server.issuer.statement()));
   statements[3] = Uint8Array.of(1);
   statements[66] = statements[5]!;
-  const answers = await Promise.allSettled(statements.map(createGroupedRegistration(server.notary)));
+  const register = createGroupedRegistration(server.notary);
+  const answers = await Promise.allSettled(statements.map((statement) => register(statement)));
   for (const [at, answer] of answers.entries()) {
     assert.equal(answer.status, at === 3 ? "rejected" : "fulfilled");
     if (answer.status === "rejected") continue;

@@ -10,7 +10,7 @@ import {
   statementMediaTypes,
   toRefusal,
 } from "@attestry/platform/internal/http";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
 import { createGroupedRegistration } from "../group-statements.ts";
 import type { RegistrationResult } from "../register-statements.ts";
@@ -78,13 +78,15 @@ export async function statementRoutes(app: FastifyInstance, context: NotaryRoute
       summary: "Register a signed statement",
       description: "Body: COSE_Sign1. Response: 201 with the COSE receipt; Location is the receipt's address.",
       consumes: ["application/cose"],
+      querystring: optionsSchema,
     },
-    async handler(request: FastifyRequest, reply: FastifyReply): Promise<Uint8Array> {
+    async handler(request, reply): Promise<Uint8Array> {
       context.statementLimiter?.consume(request.ip, 1);
       if (!(request.body instanceof Uint8Array))
         throw new AttestryError("MALFORMED_REQUEST", "The body has no statement.");
       const base = context.publicUrl ?? requestOriginOf(request);
-      const { index, receipt } = await register(request.body);
+      const { revive, addPage } = request.query;
+      const { index, receipt } = await register(request.body, { revive, addPage });
       reply.code(201).type("application/cose").header("location", `${base}/entries/${index}`);
       return receipt;
     },

@@ -9,6 +9,7 @@ import { Time } from "../../parts/time.tsx";
 import { hasPermission, type Session } from "../../session.ts";
 import { createZip } from "../../zip.ts";
 import { type ItemStatus, itemStatus } from "./item-status.ts";
+import type { AnswerableRefusal } from "./journal.ts";
 import type { NotarizeItem } from "./notarize-item.ts";
 import type { NotarizeWords } from "./notarize-words.ts";
 import { SaveAllSealedButton, SaveSealedButton } from "./save-sealed.tsx";
@@ -24,14 +25,15 @@ export interface FileItemListProps {
 }
 
 export function FileItemList({ words, view, session }: FileItemListProps): VNode {
-  const { items, blocker, decideDuplicates, clearFinished, discardUnfinished } = view;
+  const { items, blocker, decideDuplicates, answerRefusals, clearFinished, discardUnfinished } = view;
   const registered = items.filter((item) => item.state === "registered");
   const itemsToStore = registered.filter(({ keep }) => keep !== undefined);
   const stored = itemsToStore.filter(({ keep }) => keep?.object !== undefined);
   const unfinished = items.filter((item) => itemStatus(item) === "unfinished");
   const signedOut = unfinished.filter(isSignedOut);
   const pendingDecision = items.filter((item) => itemStatus(item) === "undecided");
-  const pendingIds = pendingDecision.map(({ id }) => id);
+  const pendingIds = pendingDecision.filter((item) => refusalOf(item) === undefined).map(({ id }) => id);
+  const pageIds = items.filter((item) => refusalOf(item) === "POLICY_NUMBER_TAKEN").map(({ id }) => id);
   const refused = items.filter((item) => displayStatusOf(item) === "refused");
   // Items that need the user come first: among hundreds of files they would not be found.
   const orderedItems = new Set([...refused, ...unfinished, ...pendingDecision, ...items.toReversed()]);
@@ -56,8 +58,15 @@ export function FileItemList({ words, view, session }: FileItemListProps): VNode
       </div>
       {blocker && <Alert tone="warning" isSlim text={words.blockers[blocker]} />}
       {refused.length > 0 && <Alert tone="warning" isSlim text={words.problems(refused.length)} />}
-      {pendingDecision.length > 0 && (
-        <Alert tone="warning" isSlim text={words.duplicates.question(pendingDecision.length)}>
+      {pageIds.length > 1 && (
+        <Alert tone="warning" isSlim text={words.morePages.text(pageIds.length)}>
+          <p class="buttons">
+            <Button label={words.morePages.addAll} onClick={() => answerRefusals(pageIds, true)} />
+          </p>
+        </Alert>
+      )}
+      {pendingIds.length > 0 && (
+        <Alert tone="warning" isSlim text={words.duplicates.question(pendingIds.length)}>
           <p class="buttons">
             {decisions.map((decision) => (
               <Button
@@ -80,6 +89,7 @@ export function FileItemList({ words, view, session }: FileItemListProps): VNode
             words={words}
             item={item}
             decide={decideDuplicates}
+            answer={answerRefusals}
             mayRead={hasPermission(session, "object:read", "custody:read")}
           />
         ))}
@@ -103,6 +113,9 @@ const decisions = ["earlier", "again"] as const;
 const displayStatusOf = (item: NotarizeItem): ItemStatus =>
   item.state === "registered" && !item.holds ? "refused" : itemStatus(item);
 
+const refusalOf = (item: NotarizeItem): AnswerableRefusal | undefined =>
+  item.state === "signed" ? item.refusal : undefined;
+
 const isSignedOut = (item: NotarizeItem): boolean =>
   item.state === "registered" && item.uploadProgress === "signed out";
 
@@ -118,14 +131,17 @@ interface ItemRowProps {
   readonly words: Words;
   readonly item: NotarizeItem;
   readonly decide: NotarizeWorkView["decideDuplicates"];
+  readonly answer: NotarizeWorkView["answerRefusals"];
   /** Whether the user may see objects on the vault's page. */
   readonly mayRead: boolean;
 }
 
-function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
+function ItemRow({ words, item, decide, answer, mayRead }: ItemRowProps): VNode {
   const { name, state } = item;
   const status = displayStatusOf(item);
-  const earlierEntry = item.state === "signed" && status === "undecided" ? item.earlier : undefined;
+  const refusal = refusalOf(item);
+  const earlierEntry =
+    item.state === "signed" && status === "undecided" && refusal === undefined ? item.earlier : undefined;
   return (
     <li class={`items__one items__one--${status.replace(" ", "-")}`} data-state={state}>
       <Icon key={status} name={icons[status]} /> {/* a new element, since Chromium would keep the old colour */}
@@ -161,6 +177,15 @@ function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
           ))}
         </p>
       )}
+      {refusal !== undefined && (
+        <p class="items__links">
+          {[true, false].map((overrules) => (
+            <Button key={overrules} variant="unstyled" onClick={() => answer([item.id], overrules)}>
+              {overrules ? words.questions[refusal].overrule : words.giveUp} <span class="usa-sr-only">({name})</span>
+            </Button>
+          ))}
+        </p>
+      )}
       {item.state === "registered" && (
         <p class="items__links">
           <a href={`/entry/${item.index}`}>{words.entry(item.index)}</a>
@@ -181,7 +206,8 @@ function ItemRow({ words, item, decide, mayRead }: ItemRowProps): VNode {
   );
 }
 
-function describeItem(item: NotarizeItem, { states, refusals, refused }: Words): string {
+function describeItem(item: NotarizeItem, { states, questions, refusals, refused }: Words): string {
+  if (item.state === "signed" && item.refusal !== undefined) return questions[item.refusal].text;
   if (item.state === "registered") {
     if (!item.holds) return states.invalidReceipt;
     return item.isNew ? states.registered : states.alreadyInLog;

@@ -2,8 +2,7 @@
 import type { NotarizeItem } from "./notarize-item.ts";
 
 /**
- * "unfinished": the user must drop the file again, or sign in. "undecided": the user must say whether to register it
- * again.
+ * "unfinished": the user must drop the file again, or sign in. "undecided": the user must say whether to register it.
  */
 export type ItemStatus = "under way" | "unfinished" | "undecided" | "done" | "refused";
 
@@ -13,6 +12,7 @@ export function itemStatus(item: NotarizeItem): ItemStatus {
     case "reading":
       return "under way";
     case "signed":
+      if (item.refusal !== undefined) return "undecided";
       return item.earlier !== undefined && item.decision === undefined ? "undecided" : "under way";
     case "dropped":
     case "unreadable":

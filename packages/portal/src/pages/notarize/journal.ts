@@ -4,7 +4,7 @@
  * themselves: the user must drop them again.
  */
 import type { ErrorCode } from "@attestry/core";
-import type { EntrySummary } from "@attestry/core/client";
+import type { EntrySummary, RegisterOptions } from "@attestry/core/client";
 import type { DeviceDatabase } from "./device-database.ts";
 
 /** The settings for a file that is also to be stored in the vault. */
@@ -43,6 +43,8 @@ export interface DroppedEntry extends JournalEntryBase {
   readonly sample: string;
   /** The record number; undefined for none. */
   readonly subject?: string | undefined;
+  /** Files that were dropped together share this number. */
+  readonly drop?: number | undefined;
   readonly keep?: StoreRequest | undefined;
 }
 
@@ -56,7 +58,17 @@ export interface SignedEntry extends JournalEntryBase {
   /** An existing log entry with the same content. If it is set, the statement is sent only if the user decides so. */
   readonly earlier?: EntrySummary;
   readonly decision?: DuplicateDecision;
+  /** As `DroppedEntry.drop`. */
+  readonly drop?: number | undefined;
+  /** Set while the user has yet to answer the notary's refusal. */
+  readonly refusal?: AnswerableRefusal | undefined;
+  /** What the user has answered to earlier refusals. */
+  readonly declared?: RegisterOptions;
 }
+
+/** The refusals that the user can overrule, each with the option that does so. */
+export const overrulingOptions = { POLICY_NUMBER_TAKEN: "addPage", POLICY_WITHDRAWN: "revive" } as const;
+export type AnswerableRefusal = keyof typeof overrulingOptions;
 
 /** What to do about content that is in the log already: use its entry, or register it again. */
 export type DuplicateDecision = "earlier" | "again";

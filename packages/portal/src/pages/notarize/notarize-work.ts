@@ -42,7 +42,9 @@ export interface NotarizeWork {
   ): void;
   /** Applies the user's decision to files whose content is already in the log. */
   decideDuplicates(ids: readonly number[], decision: DuplicateDecision): void;
-  /** Removes finished and refused items, and those that await the user's decision on an earlier entry. */
+  /** Registers files although the notary has refused them once, or else gives them up. */
+  answerRefusals(ids: readonly number[], overrules: boolean): void;
+  /** Removes finished and refused items, and those that await the user's decision. */
   clearFinished(): void;
   /** Removes unfinished items: their files are not needed any more. Registered entries remain. */
   discardUnfinished(): void;
@@ -137,6 +139,13 @@ function startWork({ key, issuer, journal, session: initialSession }: NotarizeWo
       notarizer?.decideDuplicates(
         pendingItems.filter((item) => item.state === "signed"),
         decision,
+      );
+    },
+    answerRefusals(ids, overrules) {
+      const signedItems = list.items.filter((item) => item.state === "signed");
+      notarizer?.answerRefusals(
+        signedItems.filter(({ id, refusal }) => refusal !== undefined && ids.includes(id)),
+        overrules,
       );
     },
     clearFinished() {

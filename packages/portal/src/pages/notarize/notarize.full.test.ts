@@ -7,7 +7,13 @@ import { encodeBase64Url, keyThumbprint, parseProofFile, publicKey, sha256, veri
 import type { FileChooser, Locator, Page } from "playwright-core";
 import { testMail, testZip } from "../../../../core/test-kit/containers.ts";
 import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
-import { bytesOf, type TestServer, temporaryFolder, trustIn } from "../../../../server/test-kit/notary.ts";
+import {
+  bytesOf,
+  createIssuer,
+  type TestServer,
+  temporaryFolder,
+  trustIn,
+} from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
   checkFocusShows,
@@ -367,6 +373,44 @@ test("a file already in the list gets no second entry; a discarded file stays go
   await page.getByText("3 of 3 registered").waitFor();
   await page.reload();
   await page.getByText("3 of 3 registered").waitFor();
+});
+
+test("pages that are dropped together share a number; a later file, or a revoked one, needs the clerk's answer", async (t) => {
+  if ((await openBrowser(t)) === undefined) return;
+  const { server, page } = await enter(t);
+  await enrol(page);
+  const file = (name: string): TestFile => testFile(name, Buffer.from(name));
+  const press = (name: string) => page.getByRole("button", { name }).click();
+  await page.getByText("The same for all:").click();
+  await page.locator(".record .usa-input").fill("2026-17");
+  await drop(page, file("page 1.txt"), file("page 2.txt"), file("page 3.txt"));
+  await page.getByText("3 of 3 registered").waitFor();
+
+  const { size } = server.notary.status.head;
+  await drop(page, file("page 4.txt"), file("other bill.txt"));
+  await page.getByText("2 files have a record number under which you already have another file.").waitFor();
+  await page.reload();
+  await state(page, "page 4.txt").getByText("you already have another file under this record number").waitFor();
+  await screenshot(page, "notarize-number-taken");
+  assert.equal((await server.notary.find({ subject: "2026-17", limit: 10 })).entries.length, 3);
+  await press("Do not register (other bill.txt)");
+  await press("Add as another page (page 4.txt)");
+  await page.getByText("4 of 5 registered").waitFor();
+  await state(page, "other bill.txt").getByText("Not registered: its record number has another file.").waitFor();
+
+  // Another device signs under the same name, and revokes page 4.
+  const { signer, statement } = createIssuer();
+  await server.notary.issuers.addKey(signer.publicKey, office);
+  const digest = sha256(Buffer.from("page 4.txt"));
+  const [entry] = (await server.notary.find({ digest, limit: 1 })).entries;
+  assert.ok(entry && entry.index >= size);
+  const relation = { kind: "revokes", target: entry.leafHash, reason: "fraud" } as const;
+  await server.batch([await statement({ issuer: office, digest, relation })]);
+  await press("Clear the list");
+  await drop(page, file("page 4.txt"));
+  await state(page, "page 4.txt").getByText("you revoked or replaced this file earlier").waitFor();
+  await press("Put it back in force (page 4.txt)");
+  await page.getByText("1 of 1 registered").waitFor();
 });
 
 test("a file that is dropped while the page loads is not lost", async (t) => {

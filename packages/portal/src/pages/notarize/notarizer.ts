@@ -9,7 +9,14 @@ import { fallbackIf } from "@attestry/core/internal/fallback";
 import type { DeviceKey } from "./device-key.ts";
 import type { SignedItem } from "./find-duplicate.ts";
 import { itemStatus } from "./item-status.ts";
-import type { DroppedEntry, DuplicateDecision, JournalEntry, SignedEntry, StoreRequest } from "./journal.ts";
+import {
+  type DroppedEntry,
+  type DuplicateDecision,
+  type JournalEntry,
+  overrulingOptions,
+  type SignedEntry,
+  type StoreRequest,
+} from "./journal.ts";
 import type { PendingItem } from "./notarize-item.ts";
 import { sampleHashOf } from "./sample-hash.ts";
 import { createOutbox, type OutboxDeps } from "./statement-outbox.ts";
@@ -45,6 +52,8 @@ export interface Notarizer {
   resume(entries: readonly JournalEntry[]): void;
   /** Saves the user's decision on statements that were held back, and passes them to the outbox again. */
   decideDuplicates(pendingEntries: readonly SignedEntry[], decision: DuplicateDecision): void;
+  /** Sends refused statements again with the option that overrules the refusal, or else gives them up. */
+  answerRefusals(refusedEntries: readonly SignedEntry[], overrules: boolean): void;
   /** Stops waiting for the user to drop the files of these unfinished items again. */
   abandon(ids: readonly number[]): void;
   /** Whether any file is not signed yet. If the page were closed now, the user would have to drop it again. */
@@ -111,7 +120,7 @@ export function createNotarizer(deps: NotarizerDeps): Notarizer {
     { entry, file }: QueuedFile,
     newestCheckpoint: Promise<QuotedCheckpoint | undefined>,
   ): Promise<SignedEntry | undefined> {
-    const { id, name, size, keep, tab } = entry;
+    const { id, name, size, keep, tab, drop } = entry;
     const showState = (state: PendingItem["state"], progress = 0): void =>
       onItem({ id, name, size, state, fraction: progress });
     const fail = (state: "unreadable" | "unsigned"): void => {
@@ -146,6 +155,7 @@ export function createNotarizer(deps: NotarizerDeps): Notarizer {
         state: "signed",
         statement,
         digest,
+        drop,
         ...(keep && { keep, tab }),
       };
       await journal.write(signedEntry);
@@ -160,11 +170,12 @@ export function createNotarizer(deps: NotarizerDeps): Notarizer {
 
   return {
     async add(files, subjectOf, storeRequest) {
+      const drop = nextId();
       const queuedFiles = files.map((file): QueuedFile => {
         const { name, size } = file;
         const entry = { id: nextId(), name, size, state: "dropped", sample: "", tab: currentTabId() } as const;
         onItem({ id: entry.id, name, size, state: "waiting", fraction: 0 });
-        return { entry: { ...entry, subject: subjectOf(file), keep: storeRequest }, file };
+        return { entry: { ...entry, subject: subjectOf(file), drop, keep: storeRequest }, file };
       });
       pendingAdds += 1;
       while (queuedFiles.length > 0 && !closed) await enqueueBatch(queuedFiles.splice(0, journalBatchSize));
@@ -184,6 +195,17 @@ export function createNotarizer(deps: NotarizerDeps): Notarizer {
       for (const signedEntry of decided) onItem(signedEntry);
       void journal.write(...decided).catch(() => {}); // harmless: tried again; at worst the next visit asks again
       outbox.send(decided);
+    },
+    answerRefusals(refusedEntries, overrules) {
+      const answered = refusedEntries.map(({ refusal = "POLICY_WITHDRAWN", ...signedEntry }): JournalEntry => {
+        const { id, name, size, declared } = signedEntry;
+        if (overrules) return { ...signedEntry, declared: { ...declared, [overrulingOptions[refusal]]: true } };
+        uploader.releaseFile(id);
+        return { id, name, size, state: "refused", code: refusal };
+      });
+      for (const entry of answered) onItem(entry);
+      void journal.write(...answered).catch(() => {}); // harmless: tried again; at worst the next visit asks again
+      outbox.send(answered.filter((entry) => entry.state === "signed"));
     },
     abandon(ids) {
       for (const id of ids) awaitingRedrop.delete(id);

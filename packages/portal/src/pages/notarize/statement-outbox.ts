@@ -1,6 +1,6 @@
 /**
  * Sends signed statements in batches, with retries, and writes each answer to the journal. A statement whose content is
- * already in the log is held back until the user decides what to do.
+ * already in the log, or whose refusal the user can overrule, is held back until the user decides what to do.
  */
 
 import {
@@ -17,8 +17,16 @@ import type { NotaryClient, Registration } from "@attestry/core/client";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { backOff } from "@attestry/core/retry";
 import { findEarlierEntry } from "./find-earlier-entry.ts";
-import type { Journal, RefusedEntry, RegisteredEntry, SignedEntry } from "./journal.ts";
+import {
+  type AnswerableRefusal,
+  type Journal,
+  overrulingOptions,
+  type RefusedEntry,
+  type RegisteredEntry,
+  type SignedEntry,
+} from "./journal.ts";
 import type { NotarizeItem, SendBlocker } from "./notarize-item.ts";
+import { createRequestPlanner } from "./plan-request.ts";
 import type { Uploader } from "./uploader.ts";
 
 /** The most statements in one request. */
@@ -48,6 +56,7 @@ export function createOutbox({ notary, journal, loadTrust, uploader, onItem, onB
   const queue = new Set<SignedEntry>();
   /** The statements whose content was not in the log. */
   const notInLog = new WeakSet<SignedEntry>();
+  const planner = createRequestPlanner();
   const sender = startOutbox(
     { takeDueItems: () => (queue.size > 0 ? [[...queue].slice(0, batchSize)] : []) },
     (batch) => sendBatch(batch).then(() => onBlocked(undefined)),
@@ -75,15 +84,24 @@ export function createOutbox({ notary, journal, loadTrust, uploader, onItem, onB
     );
     const failedLookup = (await Promise.allSettled(lookups)).find((outcome) => outcome.status === "rejected");
     if (failedLookup !== undefined) throw failedLookup.reason;
-    const batch = distinctEntries.filter((signed) => queue.has(signed));
+    const { batch, options } = planner.planNext(distinctEntries.filter((signed) => queue.has(signed)));
     if (batch.length === 0) return;
-    const results = await notary.register(batch.map(({ statement }) => statement));
-    for (const [index, signed] of batch.entries()) await saveResult(signed, results[index]);
+    const results = await notary.register(
+      batch.map(({ statement }) => statement),
+      options,
+    );
+    for (const [index, signed] of batch.entries()) {
+      const result = results[index];
+      const code = result !== undefined && "error" in result ? result.error.code : undefined;
+      if (code !== undefined && isAnswerable(code)) await hold({ ...signed, refusal: code }, signed);
+      else await saveResult(signed, result);
+      if (result !== undefined && code === undefined) planner.noteRegistered(signed);
+    }
   }
 
   /** Takes a statement out of the queue if the log has its content, unless the user wants it registered again. */
   async function holdIfDuplicate(signed: SignedEntry): Promise<void> {
-    if (signed.decision === "again" || notInLog.has(signed)) return;
+    if (signed.decision === "again" || signed.declared !== undefined || notInLog.has(signed)) return;
     const earlier = signed.earlier ?? (await findEarlierEntry(notary, signed));
     if (earlier === undefined) return void notInLog.add(signed);
     if (signed.decision === "earlier") {
@@ -91,9 +109,13 @@ export function createOutbox({ notary, journal, loadTrust, uploader, onItem, onB
       const proof = await notary.proofFile(index);
       return saveResult(signed, { index, proof, isNew: false });
     }
-    await journal.write({ ...signed, earlier });
-    queue.delete(signed);
-    onItem({ ...signed, earlier });
+    await hold({ ...signed, earlier }, signed);
+  }
+
+  async function hold(held: SignedEntry, queued: SignedEntry): Promise<void> {
+    await journal.write(held);
+    queue.delete(queued);
+    onItem(held);
   }
 
   async function saveResult(signed: SignedEntry, registration: Registration | undefined): Promise<void> {
@@ -115,6 +137,10 @@ export function createOutbox({ notary, journal, loadTrust, uploader, onItem, onB
     },
     close: sender.close,
   };
+}
+
+function isAnswerable(code: ErrorCode): code is AnswerableRefusal {
+  return code in overrulingOptions;
 }
 
 /** @throws the error if it is temporary, so that the batch is sent again */

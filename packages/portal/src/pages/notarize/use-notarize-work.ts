@@ -5,7 +5,10 @@ import { getOrStartWork, type NotarizeWork, type NotarizeWorkContext } from "./n
 
 export interface NotarizeWorkView
   extends ItemListState,
-    Pick<NotarizeWork, "vault" | "add" | "decideDuplicates" | "clearFinished" | "discardUnfinished"> {}
+    Pick<
+      NotarizeWork,
+      "vault" | "add" | "decideDuplicates" | "answerRefusals" | "clearFinished" | "discardUnfinished"
+    > {}
 
 export function useNotarizeWork(context: NotarizeWorkContext): NotarizeWorkView {
   const work = getOrStartWork(context); // obtained while rendering, so that it exists as soon as a file can be dropped
@@ -16,6 +19,7 @@ export function useNotarizeWork(context: NotarizeWorkContext): NotarizeWorkView 
     vault: work.vault,
     add: work.add,
     decideDuplicates: work.decideDuplicates,
+    answerRefusals: work.answerRefusals,
     clearFinished: work.clearFinished,
     discardUnfinished: work.discardUnfinished,
   };

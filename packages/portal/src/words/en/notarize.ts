@@ -81,6 +81,21 @@ export const words = {
       alreadyRegistered: "Already registered:",
       withdrawn: "This file was revoked or replaced. Registering it again puts it back in force.",
     },
+    questions: {
+      POLICY_NUMBER_TAKEN: {
+        text: "Not registered yet: you already have another file under this record number. If this is a corrected version, find that file with Search and replace it there.",
+        overrule: "Add as another page",
+      },
+      POLICY_WITHDRAWN: {
+        text: "Not registered yet: you revoked or replaced this file earlier.",
+        overrule: "Put it back in force",
+      },
+    },
+    giveUp: "Do not register",
+    morePages: {
+      text: (count: number): string => `${count} files have a record number under which you already have another file.`,
+      addAll: "Add them all as further pages",
+    },
     problems: (count: number): string =>
       count === 1
         ? "One file has a problem. It is first in the list."
@@ -117,6 +132,8 @@ export const words = {
     },
     refusals: {
       WITHDRAWN: "Its earlier registration was revoked or replaced. Nothing new was registered.",
+      POLICY_WITHDRAWN: "Not registered: you revoked or replaced this file earlier.",
+      POLICY_NUMBER_TAKEN: "Not registered: its record number has another file.",
       POLICY_ISSUER_UNKNOWN: "Refused: your key is not enrolled.",
       POLICY_ISSUER_REVOKED: "Refused: your key was revoked.",
       POLICY_CLAIMS: "Refused: this device’s clock is wrong. Correct it and drop the file again.",

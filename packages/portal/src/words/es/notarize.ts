@@ -88,6 +88,21 @@ export const words: typeof en = {
       alreadyRegistered: "Ya registrado:",
       withdrawn: "Este archivo fue revocado o reemplazado. Si lo registra otra vez, vuelve a estar vigente.",
     },
+    questions: {
+      POLICY_NUMBER_TAKEN: {
+        text: "Aún sin registrar: usted ya tiene otro archivo con este número. Si es una versión corregida, encuentre aquel archivo en Buscar y reemplácelo allí.",
+        overrule: "Agregar como otra página",
+      },
+      POLICY_WITHDRAWN: {
+        text: "Aún sin registrar: usted revocó o reemplazó este archivo antes.",
+        overrule: "Volver a ponerlo en vigor",
+      },
+    },
+    giveUp: "No registrar",
+    morePages: {
+      text: (count) => `${count} archivos tienen un número con el que usted ya registró otro archivo.`,
+      addAll: "Agregarlos todos como más páginas",
+    },
     problems: (count) =>
       count === 1
         ? "Un archivo tiene un problema. Es el primero de la lista."
@@ -124,6 +139,8 @@ export const words: typeof en = {
     },
     refusals: {
       WITHDRAWN: "Su entrada anterior fue revocada o reemplazada. No se registró nada nuevo.",
+      POLICY_WITHDRAWN: "Sin registrar: usted revocó o reemplazó este archivo antes.",
+      POLICY_NUMBER_TAKEN: "Sin registrar: su número ya tiene otro archivo.",
       POLICY_ISSUER_UNKNOWN: "Rechazado: su clave no está inscrita.",
       POLICY_ISSUER_REVOKED: "Rechazado: su clave fue revocada.",
       POLICY_CLAIMS: "Rechazado: el reloj de este dispositivo está mal. Ajústelo y suelte el archivo otra vez.",

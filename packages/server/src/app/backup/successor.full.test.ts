@@ -53,13 +53,13 @@ test("proofs signed by keys that are newer than the snapshot show which entries 
   const { data, issuer } = first;
   const home = temporaryFolder(t);
   const location = join(home, "backup");
-  await first.notary.register([await issuer.statement()]);
+  await first.notary.register([await issuer.statement({ subject: "record 16" })]);
   const kept = { path: "kept", proof: parseProofFile(await first.notary.proofFile(0)) };
   await first.close();
   await backUp({ data, location });
   await replaceLogKeys({ data });
   const { notary } = await startCopy(t, { data });
-  await notary.register([await issuer.statement()]);
+  await notary.register([await issuer.statement({ subject: "record 17" })]);
   const proof = parseProofFile(await notary.proofFile(2));
 
   const { missing, registers } = await restore({

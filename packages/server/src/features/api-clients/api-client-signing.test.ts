@@ -75,7 +75,7 @@ test("the entries of a program", async (t) => {
       const file = newFile();
       const notarize = (changes = {}, asking = permits) => signing.notarize(asking, { ...file, ...changes });
       const copies = [await notarize(), await notarize(), await notarize()] as const;
-      const others = [await notarize({ digest: randomDigest() }), await notarize({}, namesake)];
+      const others = [await notarize({ digest: randomDigest(), addPage: true }), await notarize({}, namesake)];
       const before = size();
       const ended = await signing.endEntry(permits, copies[1].index, "error", by);
       assert.deepEqual(await statusesOf(...copies, ...others), [verb, verb, verb, ...others.map(() => "in_force")]);
@@ -90,7 +90,7 @@ test("the entries of a program", async (t) => {
   await t.test("that have ended, and their revocations, are not ended again with a new copy", async () => {
     const file = newFile();
     await signing.endEntry(permits, (await signing.notarize(permits, file)).index, "error");
-    const { index } = await signing.notarize(permits, { ...file, force: true });
+    const { index } = await signing.notarize(permits, { ...file, revive: true });
     await signing.endEntry(permits, index, "error again");
     assert.equal(size(), index + 2);
   });
@@ -164,7 +164,7 @@ test("the entries of a program", async (t) => {
   await t.test("are found within a range, without those that only mention its name", async () => {
     const from = size();
     for (const asking of [permits, permits, namesake, permits, permits])
-      await signing.notarize(asking, { ...newFile(), subject: "Permits" });
+      await signing.notarize(asking, { ...newFile(), subject: "Permits", addPage: true });
     assert.deepEqual(await readApiClientEntries(notary, "Permits", { from: from + 1, to: from + 4 }), {
       indexes: [from + 1, from + 3],
       nextIndex: from + 4,

@@ -60,7 +60,6 @@ export async function storeUpload(
     digest,
     subject,
     contentType: mediaTypeOf(file.name),
-    revive: true, // storing certifies nothing, and this signer never revokes
   });
   return vault.commitUpload(upload.id, { entryIndex: index }, actor);
 }

@@ -164,7 +164,7 @@ test("PostgreSQL: an append succeeds after another process has incremented the f
 async function submitUntilAnswered(sequencer: Sequencer, entries: readonly AdmittedEntry[]): Promise<SequencedEntry[]> {
   for (;;) {
     try {
-      return await sequencer.submit(entries);
+      return (await sequencer.submit(entries)).map((entry) => entry ?? assert.fail());
     } catch (error) {
       const { code, facts } = error as { code: string; facts: { retry: boolean } };
       assert.ok(facts.retry, `${code} is no answer to try again on`);

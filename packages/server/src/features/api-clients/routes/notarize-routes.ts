@@ -98,16 +98,17 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       ...createRouteSchema("notarizeBatch", "Notarize many files by their hashes", batchBody, batchResultsSchema, [
         `A batch has at most ${formatCount(apiClientLimits.maxBatchFiles)} files. Each counts as a statement.`,
       ]),
-      description: "The results are in the order of the files. A file that is refused does not affect the others.",
+      description:
+        "The results are in the order of the files. A file that is refused does not affect the others. Files with the same subject count as the pages of one document.",
     },
     async handler(request) {
       const { files } = request.body;
-      const notarizeAll = (apiClientRequest: ApiClientRequest): Promise<BatchResult[]> =>
-        Promise.all(
-          files.map((file) =>
-            signing.notarize(apiClientRequest, toFileDescription(file)).then(toNotarizedJson, toRefusalResult),
-          ),
+      const notarizeAll = async (apiClientRequest: ApiClientRequest): Promise<BatchResult[]> => {
+        const results = await signing.notarizeAll(apiClientRequest, files.map(toFileDescription));
+        return results.map((result) =>
+          result.status === "fulfilled" ? toNotarizedJson(result.value) : toRefusalResult(result.reason),
         );
+      };
       return { results: await asApiClient(request, notarizeAll, files.length) };
     },
   });
