@@ -45,7 +45,8 @@ export function inventGuard(name: string, issuer: Issuer): ScanInto {
     const scan = encodeScan({ ...about, kind: "scan", settings: random(), tables: described, stream: null });
     previous = hashDocument(scan);
     const claims = { subject: guardSubject(name), contentType: scanContentType, digest: decodeHex(previous) };
-    const [outcome] = (await notary.register([await issuer.statement(claims)], { isSignedHere, addPage: true })).outcomes;
+    const [outcome] = (await notary.register([await issuer.statement(claims)], { isSignedHere, addPage: true }))
+      .outcomes;
     assert.ok(outcome !== undefined && "index" in outcome);
     return { entry: outcome.index, scan, report };
   };

@@ -101,7 +101,9 @@ test("the routes for programs", async (t) => {
       [new AttestryError("UNAVAILABLE_STORAGE"), "UNAVAILABLE_STORAGE"],
       [Object.assign(new Error("a library's fault"), { code: "POLICY_OF_A_LIBRARY" }), "FATAL_INTERNAL"],
     ] as const) {
-      t.mock.method(apiClients.signing, "notarizeAll", async () => Promise.allSettled([Promise.reject(error)]), { times: 1 });
+      t.mock.method(apiClients.signing, "notarizeAll", async () => Promise.allSettled([Promise.reject(error)]), {
+        times: 1,
+      });
       assert.equal((await ask("notarize/batch", { files: newFiles(1) })).code, code);
     }
   });
