@@ -100,6 +100,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
       "USAGE",
       `${path} is redacted already. Name the recording itself, and what is to be left out.`,
     );
+  checkCutsFit(options, choice, proof);
   const checkSymbol = output.style("green", "✓");
   const files = { recording: path, part: out, proof: `${out}.proof` };
   await withContent(path, async (content) => {
@@ -146,7 +147,6 @@ async function clip({ output }: CommandContext, options: Options, path: string):
   }).catch((error: unknown) => {
     throw toClipError(error, path, proof);
   });
-  warnOfCutsAfterEnd(options, proof, output);
   if (proof.receipts.length === 0)
     output.note(
       `${sanitize(proofPath)} has no receipt yet, so ${sanitize(out)} cannot be verified. Let attestry record register the recording, then create the clip again.`,
@@ -174,10 +174,11 @@ function warnOfDifferences(excerpt: ClipSummary, out: string, output: Output): v
 }
 
 /**
- * Warns of a cut that begins after the recording's end. Such a time is probably mistyped, and the clip then shows the
- * seconds that were meant to be withheld.
+ * Refuses a cut that would remove nothing. Its time is probably mistyped, and the clip would then show the seconds that
+ * were meant to be withheld.
+ * @throws USAGE
  */
-function warnOfCutsAfterEnd(options: Options, { recording, frames }: ProofFile, output: Output): void {
+function checkCutsFit(options: Options, choice: ClipChoice, { recording, frames }: ProofFile): void {
   const lastMark = recording?.marks.at(-1)?.mark;
   const isTimed = recording !== undefined && startOf(recording).unit === "seconds";
   const ends =
@@ -185,12 +186,19 @@ function warnOfCutsAfterEnd(options: Options, { recording, frames }: ProofFile, 
       ? { seconds: isTimed ? lastMark.from / 1000 : undefined, bytes: lastMark.offset }
       : undefined;
   for (const text of options.without ?? []) {
-    const { from, unit } = parseRangeOption("--without", text);
-    const end = frames !== undefined && unit === "seconds" ? durationOf(frames) : ends?.[unit];
-    if (end === undefined || from < end) continue;
-    const endText = formatSpan({ from: end, to: end }, { unit });
-    output.note(
-      `--without ${text} had no effect: the recording ends at ${endText}. Check it before you release the file.`,
+    const { from, to, unit } = parseRangeOption("--without", text);
+    const isFramed = frames !== undefined && unit === "seconds";
+    const start = isFramed ? (frames.layout?.pieces[0]?.source ?? 0) / 1000 : 0;
+    const end = (isFramed ? durationOf(frames) : ends?.[unit]) ?? Number.POSITIVE_INFINITY;
+    if (to > Math.max(start, choice.from ?? 0) && from < Math.min(end, choice.to ?? end)) continue;
+
+    const reason =
+      from >= end
+        ? `the recording ends at ${formatSpan({ from: end, to: end }, { unit })}`
+        : "it is outside the released part";
+    throw new AttestryError(
+      "USAGE",
+      `--without ${text} would cut nothing: ${reason}. Positions count from the beginning of the whole recording.`,
     );
   }
 }

@@ -202,11 +202,15 @@ test("an ordinary MP4 is signed by its frames and clipped without ffmpeg; a trun
     (await verified(at("body-part.mp4"))).summary,
     /nothing in it was changed\. It is 0:02 to 0:06 of unit-3\/file-\w{16}\.mp4/,
   );
-  const cuts = ["--without", "2s-4s", "--without", "8:00-9:00"];
-  const mistyped = await run(["clip", "body.mp4", ...cuts, "--out", "body-cut.mp4"], { home });
-  assert.deepEqual(mistyped.stderr.match(/--without .* ends at 0:10/g), [
-    "--without 8:00-9:00 had no effect: the recording ends at 0:10",
-  ]);
+  for (const [args, message] of [
+    [["body.mp4", "--without", "8:00-9:00"], /8:00-9:00 would cut nothing: the recording ends at 0:10/],
+    [["body.mp4", "--from", "4s", "--without", "1s-2s"], /1s-2s would cut nothing: it is outside the released part/],
+    [["body-part.mp4", "--without", "0s-1s"], /0s-1s would cut nothing/],
+  ] as const) {
+    const mistyped = await run(["clip", ...args, "--out", "body-cut.mp4"], { home });
+    assert.match(mistyped.stderr, message);
+    assert.deepEqual([mistyped.code, existsSync(at("body-cut.mp4"))], [2, false]);
+  }
   writeFileSync(at("body.ts"), videoOf(frames, "transport"));
   const remux = await run(["verify", "body.ts", "--proof", "body.mp4.proof", ...notaryArgs], { home });
   assert.match(

@@ -10,6 +10,7 @@ export { encodingToCbor, recipeFromCbor, recipeLimits, recipeToCbor } from "../r
 export { checkRecipeTexts, isSubject } from "../statement/statement-claims.ts";
 export { clipFrames } from "./clip-frames.ts";
 export { defragment } from "./defragment.ts";
-export { parseSignedFrames } from "./frame-marks.ts";
+export { parseSignedFrames, runEndOf } from "./frame-marks.ts";
+export { shiftAt } from "./place-runs.ts";
 export { hasInconsistentTables, parseSignedVideo, parseUncorrectedVideo } from "./signed-video.ts";
 export { checkTimeRunsForward, findTimestampJumps } from "./timestamp-jumps.ts";

@@ -28,3 +28,17 @@ test("what was encoded anew or left out is signed beside the recipe, which keeps
     assert.match(describeRecipe(recipe, undefined), text);
   }
 });
+
+test("a verdict lists as covered or muted only what the copy hides", () => {
+  const moments = [{ at: 0, x: 0, y: 0, width: 0.5, height: 0.5 }];
+  const boxes = [2, 5].map((from) => ({ reason: `face ${from}`, from, moments }));
+  const recipe = { ...plain, boxes, mutes: [{ reason: "a name", from: 1, to: 2 }], to: 3, changed: [1] };
+  const without = [
+    { from: 1.5, to: 2 },
+    { from: 0, to: 1.5 },
+  ];
+  assert.match(
+    describeRecipe({ ...recipe, without }, undefined),
+    /Covered: a box, solid, 0:02 to the end \("face 2"\)\. Neither covered nor muted: channel 2\./,
+  );
+});

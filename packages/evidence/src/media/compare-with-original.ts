@@ -19,8 +19,6 @@ export type RedactionComparison =
   /** `at`: the first second of the redacted copy that differs. */
   | { readonly result: "differs"; readonly what: "tracks" | "picture" | "sound"; readonly at: number };
 
-type PixelPair = readonly [Uint8Array, Uint8Array | undefined];
-
 /** The side of a compared block, in pixels. */
 const blockSize = 8;
 /** The mean difference in a block of pixels, from 0 to 255, that encoders stay below. */
@@ -126,25 +124,18 @@ async function findFirstDifference<T>(
 }
 
 function arePicturesAlike(a: DecodedPicture, b: DecodedPicture, { planes }: Canvas): boolean {
-  const differs = (plane: Plane): boolean => hasBlockOver(maxPixelNoise, blockSize, plane, [a.pixels, b.pixels]);
+  const differs = (plane: Plane): boolean => hasDifferentBlock(plane, a.pixels, b.pixels);
   return Math.abs(a.time - b.time) <= 0.005 && !planes.some(differs);
 }
 
-/** Whether the pictures' mean difference is over `threshold` in any block with that side. */
-export function hasBlockOver(
-  threshold: number,
-  blockSide: number,
-  plane: Omit<Plane, "black">,
-  [a, b]: PixelPair,
-): boolean {
-  const { offset, width, height } = plane;
-  const sums = new Uint32Array(Math.ceil(width / blockSide));
+function hasDifferentBlock({ offset, width, height }: Plane, a: Uint8Array, b: Uint8Array): boolean {
+  const sums = new Uint32Array(Math.ceil(width / blockSize));
   for (let row = 0; row < height; row++) {
-    if (row % blockSide === 0) sums.fill(0);
+    if (row % blockSize === 0) sums.fill(0);
     for (let column = 0, position = offset + row * width; column < width; column++, position++) {
-      const cell = (column / blockSide) | 0;
-      sums[cell] = (sums[cell] as number) + Math.abs((a[position] as number) - (b?.[position] ?? 0));
-      if ((sums[cell] as number) > threshold * blockSide ** 2) return true;
+      const cell = (column / blockSize) | 0;
+      sums[cell] = (sums[cell] as number) + Math.abs((a[position] as number) - (b[position] as number));
+      if ((sums[cell] as number) > maxPixelNoise * blockSize ** 2) return true;
     }
   }
   return false;

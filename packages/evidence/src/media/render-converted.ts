@@ -1,5 +1,7 @@
 /** Redacts a recording into which no second can be spliced: all of it is decoded, and encoded anew as an MP4. */
 import type { Recipe, RecordingSpan } from "@attestry/core";
+import { withheldSpansOf } from "@attestry/core/internal/released-time";
+import { checkRangesDecoded } from "./check-ranges.ts";
 import { encodeMovie, type MovieTrack, pictureTrackOf, soundTrackOf } from "./encode-movie.ts";
 import { type FileTrack, type MediaFile, openFilePicture, openFileSound } from "./media-file.ts";
 import { paintBoxes } from "./paint.ts";
@@ -7,13 +9,11 @@ import type { DecodedPicture } from "./picture-codec.ts";
 import {
   boxesOf,
   checkHasTargets,
-  checkRangesBeginInTime,
   createRecipeMismatchError,
   isChanged,
   type Rendering,
   type RenderJob,
   withChannels,
-  withheldSpansOf,
 } from "./render-job.ts";
 import { editSound, measureSound } from "./sound-codec.ts";
 import { createEvenCanvas, decodeFromZero } from "./track-source.ts";
@@ -69,8 +69,7 @@ export async function renderConverted(job: RenderJob, file: MediaFile): Promise<
     const isOutside = isEmpty && withheldSpansOf(recipe).length > 0 && !job.signal?.aborted;
     throw isOutside ? createRecipeMismatchError("There is nothing between these positions.") : error;
   });
-  // Decoding stops at `to`, so the recording's end is known only if it comes earlier.
-  if (decodedSeconds < (recipe.to ?? Number.POSITIVE_INFINITY)) checkRangesBeginInTime(job, decodedSeconds);
+  checkRangesDecoded(job, decodedSeconds);
 
   const hasPicture = tracks.some(({ kind }) => kind === "picture");
   const skippedTracks = file.tracks.filter(({ isDecodable }) => !isDecodable);

@@ -1,6 +1,7 @@
 /** The inputs and results of the renderers of videos, sound files and photos. */
 import { AttestryError, type Content, type Recipe, type RecipeBox, type RecordingSpan } from "@attestry/core";
 import type { Clip, ReplacementRequest } from "@attestry/core/frames";
+import { withheldSpansOf } from "@attestry/core/internal/released-time";
 import type { FrameTree } from "@attestry/core/internal/rendering";
 import type { FileTrack } from "./media-file.ts";
 import type { DecodeOptions } from "./picture-codec.ts";
@@ -24,6 +25,8 @@ export interface RenderJob {
 export interface ExternalEdit {
   /** The seconds that are taken from the edit, each with its channel. */
   readonly spans: readonly RecordingSpan[];
+  /** The seconds in which the user says that the edit hides something. */
+  readonly namedSpans: readonly RecordingSpan[];
   /** Where to decode a change from, and the input's time at which it begins; undefined for the recording itself. */
   sourceOf(change: ReplacementRequest): Promise<(DecodeOptions & { readonly startTime: number }) | undefined>;
 }
@@ -82,32 +85,4 @@ export function checkHasTargets({ boxes, mutes }: Recipe, kinds: readonly (strin
   ] as const)
     if (items.length > 0 && !kinds.includes(kind))
       throw createRecipeMismatchError(`There is no ${kind} to change in these channels of the recording.`);
-}
-
-/**
- * Refuses a box or a muted range that begins after the recording's end. Its time is probably mistyped, so the copy would
- * show what was meant to be hidden.
- * @throws USAGE
- */
-export function checkRangesBeginInTime({ recipe, externalEdit, isRepeat }: RenderJob, endSeconds: number): void {
-  if (isRepeat) return; // a recipe that is already signed may have such a range
-  for (const [verb, ranges] of [
-    ["cover", [...recipe.boxes, ...(externalEdit?.spans ?? [])]],
-    ["mute", recipe.mutes],
-  ] as const) {
-    const lateRange = ranges.find(({ from }) => from !== undefined && from >= endSeconds);
-    if (lateRange !== undefined)
-      throw createRecipeMismatchError(
-        `The recording ends after ${endSeconds.toFixed(2)} seconds, so there is nothing to ${verb} at ${lateRange.from} seconds. Correct that time.`,
-      );
-  }
-}
-
-/** All time that the recipe does not release. */
-export function withheldSpansOf({ from = 0, to, without = [] }: Recipe): RecordingSpan[] {
-  return [
-    ...(from > 0 ? [{ from: 0, to: from }] : []),
-    ...without,
-    ...(to === undefined ? [] : [{ from: to, to: Number.POSITIVE_INFINITY }]),
-  ];
 }

@@ -1,11 +1,12 @@
 /** Redacts a photo. The copy is made from bare pixels, upright: it has no Exif and no thumbnail. */
 import { AttestryError } from "@attestry/core";
 import type { HeifPicture } from "@attestry/core/internal/media";
+import { withheldSpansOf } from "@attestry/core/internal/released-time";
 import { createDamagedMediaError } from "./ffmpeg.ts";
 import type { MediaFile } from "./media-file.ts";
 import { type Canvas, createCanvas, paintBoxes } from "./paint.ts";
 import { createTrackCanvas, decodePictures, encodePictures } from "./picture-codec.ts";
-import { createRecipeMismatchError, type Rendering, type RenderJob, withheldSpansOf } from "./render-job.ts";
+import { createRecipeMismatchError, type Rendering, type RenderJob } from "./render-job.ts";
 import { bytesOf } from "./scratch-file.ts";
 
 const maxPhotoBytes = 200_000_000;

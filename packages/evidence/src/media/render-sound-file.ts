@@ -1,13 +1,9 @@
 /** Clips and mutes a WAV or MP3 file. The copy is made from bare samples, so it has no tags and no cover art. */
 import { AttestryError } from "@attestry/core";
+import { withheldSpansOf } from "@attestry/core/internal/released-time";
+import { checkRangesDecoded } from "./check-ranges.ts";
 import { probeTracks } from "./probe.ts";
-import {
-  checkRangesBeginInTime,
-  createRecipeMismatchError,
-  type Rendering,
-  type RenderJob,
-  withheldSpansOf,
-} from "./render-job.ts";
+import { createRecipeMismatchError, type Rendering, type RenderJob } from "./render-job.ts";
 import { bytesOf } from "./scratch-file.ts";
 import { decodeSound, editSound, encodeSound, measureSound, type SampleFormat, sampleFormatOf } from "./sound-codec.ts";
 
@@ -51,8 +47,7 @@ export async function renderSoundFile(job: RenderJob, format: "wav" | "mp3"): Pr
   });
   const body = await scratch.store(encodeSound(releasedSound, sampleFormat, { outputArgs, signal }));
   if (releasedSeconds === 0) throw createRecipeMismatchError("There is no sound between these positions.");
-  // Decoding stops at `to`, so the sound's end is known only if it comes earlier.
-  if (decodedSeconds < (recipe.to ?? Number.POSITIVE_INFINITY)) checkRangesBeginInTime(job, decodedSeconds);
+  checkRangesDecoded(job, decodedSeconds);
   const header = format === "wav" ? [encodeWavHeader(sampleFormat, bits, body.size)] : [];
   return {
     recipe,

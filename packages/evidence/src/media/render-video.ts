@@ -5,7 +5,9 @@
 import { AttestryError, type Recipe, type RecipeBox, type RecordingSpan } from "@attestry/core";
 import type { RedactionOptions, ReplacementRequest } from "@attestry/core/frames";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { clipFrames } from "@attestry/core/internal/rendering";
+import { withheldSpansOf } from "@attestry/core/internal/released-time";
+import { clipFrames, runEndOf } from "@attestry/core/internal/rendering";
+import { checkRangesRecorded } from "./check-ranges.ts";
 import { createDamagedMediaError } from "./ffmpeg.ts";
 import {
   clipChannel,
@@ -29,12 +31,10 @@ import { type ProbedTrack, probeTracks } from "./probe.ts";
 import {
   boxesOf,
   checkHasTargets,
-  checkRangesBeginInTime,
   createRecipeMismatchError,
   isChanged,
   type Rendering,
   type RenderJob,
-  withheldSpansOf,
 } from "./render-job.ts";
 import { editSound, encodeSound, sampleFormatOf } from "./sound-codec.ts";
 
@@ -45,7 +45,7 @@ const fragmentArgs = ["-movflags", "empty_moov+delay_moov+default_base_moof", "-
 /** @param job its recipe names the channels @throws USAGE, USAGE_FILE, VERIFY_DIGEST, UNAVAILABLE_STORAGE */
 export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<Rendering> {
   checkRecipeFits(job.recipe, video);
-  checkRangesBeginInTime(job, video.signedFrames.duration / 1000);
+  checkRangesRecorded(job, (kind) => recordedSpansOf(job.recipe, video, kind));
   const { channels = [] } = job.recipe;
   // A video begins and ends where its frames allow. What it then has beyond the chosen seconds is hidden.
   const spans = channels.flatMap((channel): RecordingSpan[] => {
@@ -73,6 +73,17 @@ export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<R
   const hasPicture = channels.some((channel) => kindOf(video, channel) === "picture");
   const contentType = hasPicture || video.format === "mpegts" ? contentTypes[extension] : "audio/mp4";
   return { recipe, clip, hadEmbeddedData, extension, contentType, bytes };
+}
+
+/** The seconds in which the recipe's channels of that kind have frames. A clip has them at the recording's times. */
+function recordedSpansOf(recipe: Recipe, video: FramedVideo, kind: "picture" | "sound" | undefined): RecordingSpan[] {
+  const isOfKind = (channel: number): boolean =>
+    kind === undefined || (kindOf(video, channel) === kind && isChanged(recipe, channel));
+  return (recipe.channels ?? [])
+    .filter(isOfKind)
+    .flatMap((channel) => video.signedFrames.runs[channel - 1] ?? [])
+    .map((run) => ({ from: run.from / 1000, to: runEndOf(run) / 1000 }))
+    .sort((a, b) => a.from - b.from);
 }
 
 function mutesOf(recipe: Recipe, channel: number): RecordingSpan[] {

@@ -15,6 +15,7 @@ import {
   recipeFromCbor,
   recipeToCbor,
 } from "@attestry/core/internal/rendering";
+import { checkRangesReleased } from "./check-ranges.ts";
 import { chooseChannels, convertForEarlyTrack } from "./complete-recipe.ts";
 import { earlySecondsOf, openFramedVideo } from "./framed-video.ts";
 import { openMediaFile } from "./media-file.ts";
@@ -64,6 +65,8 @@ export function normalizeRecipe(input: Recipe, code: "USAGE" | "MALFORMED_REQUES
 export async function render(request: RenderRequest): Promise<RedactedCopy> {
   const { content, proof } = request;
   const job = { ...request, recipe: normalizeRecipe(request.recipe) };
+  checkRangesReleased(job);
+
   const { format } = mediaFormatOf(await content.read(0, Math.min(1024, content.size)));
   const recording = proof.recording && selectMarks(proof.recording, () => false);
   const checkDigest = async (): Promise<void> => {

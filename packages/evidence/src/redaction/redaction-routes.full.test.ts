@@ -74,7 +74,9 @@ test("a box that would cover nothing is refused, and files nothing", { skip: wit
 
   await assert.rejects(redact({ moments: [{ ...moment, x: 1 }] }), /within the picture/);
   await assert.rejects(redact({ moments: [{ ...moment, height: 0 }] }), /a width and a height/);
-  await assert.rejects(redact({ from: 2, to: 3 }), { message: /nothing to cover at 2/, data: { problem: "unfit" } });
+  await assert.rejects(redact({ from: 2, to: 3 }), { message: /nothing to cover at 0:02/, data: { problem: "unfit" } });
+  const recipe = { boxes: [{ reason: "a", moments: [moment], from: 1.5 }], mutes: [], to: 1 };
+  await assert.rejects(vault.redact(id, { purpose: "a", recipe }), /outside the released part/);
   assert.equal((await vault.find({})).objects.length, 1);
 });
 

@@ -67,7 +67,7 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     const late = await run(["clip", "talk.wav", "--mute", "7s-8s", ...reason, "--out", "x.wav", ...notaryArgs], {
       home,
     });
-    assert.match(late.stderr, /The recording ends after 6\.00 seconds/);
+    assert.match(late.stderr, /nothing to mute at 0:07: this file, which is 0:00 to 0:06, has no sound then/);
     assert.deepEqual([late.code, existsSync(at("x.wav"))], [2, false]);
     await succeed("clip", "talk.wav", "--from", "1.45s", "--to", "2.45s", "--out", "x.wav");
     assert.ok(Math.abs(decode("x.wav", "-f", "s16le").length / 2 - 22_050) <= 2);
@@ -134,6 +134,7 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
       ffmpeg(...inputs, "-g", "5", at(name));
       await record(name);
     }
+    await succeed("clip", "door.mp4", "--from", "2s", "--out", "door-end.mp4");
     writeFileSync(at("late.json"), JSON.stringify({ boxes: [{ reason: "a victim", from: 8, to: 9, moments }] }));
 
     const blur = ["--blur", "1s-2s"];
@@ -142,11 +143,15 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
       [["scene.jpg", "--box", "0,0,1,1"], /in percent.* --box 0,0,100,100$/m],
       [["door.mp4", "--box", "100,10,20,20"], /lies within the picture/],
       [["door.mp4", "--box", "40,10,0,20"], /has a width and a height/],
-      [["door.mp4", ...blur, "--mute", "8s-9s"], /ends after 3\.\d+ seconds, so there is nothing to mute at 8/],
-      [["door.mp4", ...blur, "--recipe", "late.json"], /nothing to cover at 8/],
-      [["door.mp4", ...blur, "--blur", "8s-9s", "--redacted", "door.mp4"], /nothing to cover at 8/],
-      [["door.avi", "--mute", "8s-9s"], /nothing to mute at 8/],
-      [["door.avi", "--recipe", "late.json"], /nothing to cover at 8/],
+      [["door.mp4", ...blur, "--mute", "8s-9s"], /nothing to mute at 0:08/],
+      [["door.mp4", ...blur, "--recipe", "late.json"], /nothing to cover at 0:08/],
+      [["door.mp4", "--to", "2s", "--blur", "2s-3s"], /cover at 0:02: those seconds are outside the released part/],
+      [["door.avi", "--from", "2s", "--mute", "0s-1s"], /mute at 0:00: those seconds are outside the released part/],
+      [["door.mp4", "--without", "0.5s-2s", ...blur], /cover at 0:01: those seconds are outside the released part/],
+      [["door.avi", "--without", "8s-9s", ...blur], /nothing to cut at 0:08/],
+      [["door-end.mp4", "--blur", "0s-1s"], /cover at 0:00: this file, which is 0:02 to 0:03, has no picture then/],
+      [["door.avi", "--mute", "8s-9s"], /nothing to mute at 0:08/],
+      [["door.avi", "--recipe", "late.json"], /nothing to cover at 0:08/],
     ];
     const outcomes = await Array.fromAsync(cases.entries(), async ([index, [args, message]]) => {
       const out = `refused-${index}.mp4`;
@@ -156,11 +161,9 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
     assert.deepEqual(outcomes.flat(), []);
   });
 
-  test("may have a small box, a range that runs past the end, and a range in a part that is not released", async () => {
+  test("may have a small box, and a range that runs past the end", async () => {
     for (const name of ["door.mp4", "door.avi"]) {
       await succeed("clip", name, "--box", "40,10,0.5,0.5", "--mute", "2.9s-9s", ...reason, "--out", `end-${name}.mp4`);
-      const start = ["--to", "1.5s", "--blur", "2.5s-3s", ...reason, "--out", `start-${name}.mp4`];
-      assert.match(await succeed("clip", name, ...start), /lies outside the released part/);
     }
     // The last picture begins at 2.8 seconds, and this video has no sound.
     await succeed("clip", "cctv.avi", "--blur", "2.9s-3s", ...reason, "--out", "last-picture.mp4");
@@ -194,25 +197,5 @@ describe("a release by a recipe", { skip: withoutFfmpeg }, () => {
       what: "picture",
       at: 2,
     });
-  });
-
-  test("from another program's edit warns if that changes nothing in the named seconds", async () => {
-    ffmpeg("-i", at("cam.mp4"), "-vf", "drawbox=2:2:6:6:white:fill:enable='gte(t,2)'", at("edited.mp4"));
-    const said = await succeed(
-      "clip",
-      "cam.mp4",
-      "--redacted",
-      "edited.mp4",
-      "--blur",
-      "0s-1s",
-      "--blur",
-      "2s-3s",
-      ...reason,
-      "--out",
-      "e.mp4",
-    );
-    assert.deepEqual(said.match(/looks the same as the recording from .*?: /g), [
-      "looks the same as the recording from 0:00 to 0:01: ",
-    ]);
   });
 });

@@ -1,8 +1,8 @@
 /** Tells the renderer which seconds to take from a video that was changed with another program (`--redacted`). */
-import { AttestryError, type RecordingSpan } from "@attestry/core";
+import { AttestryError, type Recipe, type RecordingSpan } from "@attestry/core";
 import { type FrameTree, parseSignedFrames } from "@attestry/core/internal/rendering";
-import { type ExternalEdit, type ProbedTrack, probeTracks } from "@attestry/evidence/internal/render";
-import { checkEdit } from "./compare-edit.ts";
+import { type ExternalEdit, probeTracks } from "@attestry/evidence/internal/render";
+import { checkEdit, createMissingTrackError, findEditedIndex, openAt } from "./compare-edit.ts";
 import { hashTracks } from "./read-tracks.ts";
 
 export interface EditRequest {
@@ -11,14 +11,16 @@ export interface EditRequest {
   readonly frames: FrameTree;
   readonly editedPath: string;
   readonly blurSpans: readonly RecordingSpan[];
-  /** Whether seconds are muted. The sound is then the recording's. */
-  readonly isMuted: boolean;
-  /** The channels to change; default: all pictures for `blurSpans`, or else those that differ. */
-  readonly changedChannels: readonly number[] | undefined;
-  note(text: string): void;
+  /** Its `changed` defaults to all pictures for `blurSpans`, or else to the channels that differ. */
+  readonly recipe: Recipe;
 }
 
-const streamTypes = { picture: "video", sound: "audio", data: "data" } as const;
+export interface LoadedEdit {
+  readonly externalEdit: ExternalEdit;
+  /** The request's recipe, whose muted ranges reach as far as the editor's changes of the sound. */
+  readonly recipe: Recipe;
+}
+
 /** Filters that undo the rotation which ffmpeg applies on reading, since the copy's container specifies it again. */
 const unrotateFilters: Readonly<Record<number, string>> = {
   90: "transpose=clock",
@@ -27,78 +29,48 @@ const unrotateFilters: Readonly<Record<number, string>> = {
 };
 
 /** @throws USAGE, USAGE_FILE */
-export async function loadEdit(request: EditRequest): Promise<ExternalEdit> {
-  const { path, editedPath, blurSpans, isMuted, note } = request;
-  const { tracks, layout } = parseSignedFrames(request.frames);
+export async function loadEdit(request: EditRequest): Promise<LoadedEdit> {
+  const { path, frames, editedPath, blurSpans, recipe } = request;
+  const { tracks, layout, duration } = parseSignedFrames(frames);
   const channelsOf = (kind: string): number[] =>
     layout.channels.filter((channel) => tracks[channel - 1]?.kind === kind);
-  const spans = await findChangedSpans(request, channelsOf);
-  const editedTracks = await probeTracks({ path: editedPath });
-  if (blurSpans.length > 0 !== isMuted) {
-    const [kind, option] = isMuted ? ["picture", "--blur"] : ["sound", "--mute"];
-    if (channelsOf(kind).length > 0)
-      note(`The ${kind} is the recording's throughout. If you changed it too, name those seconds with ${option}.`);
-  }
-  const isSelected = (channel: number): boolean => spans.some((span) => span.channel === channel);
-  const checkedChannels = new Set<number>();
-  return {
-    spans,
-    async sourceOf({ channel, from, at: position }) {
-      const signedTrack = tracks[channel - 1];
-      if (signedTrack === undefined || !isSelected(channel)) return undefined;
-      const sameKindChannels = channelsOf(signedTrack.kind);
-      const availableCount = editedTracks.filter(
-        ({ codec_type }) => codec_type === streamTypes[signedTrack.kind],
-      ).length;
-      // An editor may have saved only the tracks that were changed.
-      const selectedChannels = sameKindChannels.filter(isSelected);
-      const savedChannels = availableCount === selectedChannels.length ? selectedChannels : sameKindChannels;
-      const trackIndex = savedChannels.indexOf(channel);
-      if (trackIndex >= availableCount)
-        throw new AttestryError(
-          "USAGE_FILE",
-          `${editedPath} has no track for channel ${channel}. Leave it out with --channels.`,
-        );
-      if (blurSpans.length > 0 && !checkedChannels.has(channel)) {
-        checkedChannels.add(channel);
-        const original = { path, track: sameKindChannels.indexOf(channel) };
-        await checkEdit(
-          original,
-          { path: editedPath, track: trackIndex },
-          { blur: blurSpans, offsetSeconds: from - position },
-          note,
-        );
-      }
-      const { rotation } = signedTrack.playback;
-      const filters = [unrotateFilters[rotation % 360] ?? "null", rotation < 360 ? "null" : "hflip"];
-      // Seek to 30 seconds earlier: a transport stream has no index, so ffmpeg could otherwise miss the key frame
-      // before the position.
-      const seekArgs = position > 30 ? ["-ss", `${position - 30}`] : [];
-      return {
-        input: { path: editedPath },
-        trackIndex,
-        inputArgs: seekArgs,
-        filters,
-        startTime: startSecondsOf(editedTracks) + position,
-      };
-    },
+  const takenSpans = await findChangedSpans(request, channelsOf);
+  const comparison = {
+    path,
+    editedPath,
+    channelsOf,
+    layout: frames.layout,
+    endSeconds: duration / 1000,
+    recipe,
+    takenSpans,
   };
-}
 
-/** The timestamp in the file, in seconds, that corresponds to the recording's second 0. */
-function startSecondsOf(streams: readonly ProbedTrack[]): number {
-  const first =
-    streams.find(({ codec_type }) => codec_type === "video") ??
-    streams.find(({ codec_type }) => codec_type === "audio");
-  return Math.max(0, Number(first?.start_time) || 0);
+  const { picture = [], sound = [] } = Object.groupBy(await checkEdit(comparison), ({ kind }) => kind);
+  const reason = recipe.mutes[0]?.reason ?? "";
+  const mutes = [...recipe.mutes, ...sound.map(({ from, to }) => ({ reason, from, to }))];
+
+  const editedTracks = await probeTracks({ path: editedPath });
+  const sourceOf: ExternalEdit["sourceOf"] = async ({ channel, at: position }) => {
+    const { kind, playback } = tracks[channel - 1] ?? {};
+    if (kind === undefined || !takenSpans.some((span) => span.channel === channel)) return undefined;
+
+    const trackIndex = kind === "data" ? undefined : findEditedIndex(comparison, editedTracks, { channel, kind });
+    if (trackIndex === undefined) throw createMissingTrackError(editedPath, channel);
+
+    const rotation = playback?.rotation ?? 0;
+    const filters = [unrotateFilters[rotation % 360] ?? "null", rotation < 360 ? "null" : "hflip"];
+    return { ...openAt(editedPath, editedTracks, position), trackIndex, filters };
+  };
+  const spans = [...takenSpans, ...picture];
+  return { externalEdit: { spans, namedSpans: blurSpans, sourceOf }, recipe: { ...recipe, mutes } };
 }
 
 /** Without named seconds, the tracks that the editor changed are replaced as a whole. */
 async function findChangedSpans(
-  { path, editedPath, blurSpans, isMuted, changedChannels }: EditRequest,
+  { path, editedPath, blurSpans, recipe: { mutes, changed: changedChannels } }: EditRequest,
   channelsOf: (kind: string) => number[],
 ): Promise<RecordingSpan[]> {
-  if (blurSpans.length > 0 || isMuted) {
+  if (blurSpans.length + mutes.length > 0) {
     const pictureChannels = channelsOf("picture").filter((channel) => changedChannels?.includes(channel) ?? true);
     if (pictureChannels.length === 0 && blurSpans.length > 0)
       throw new AttestryError("USAGE", "There is no picture to change in these channels of the recording.");

@@ -37,6 +37,7 @@ import type { Output } from "../../terminal/output.ts";
 import { findSegments } from "../../verify/find-segments.ts";
 import { writeNewFile } from "../write-clip.ts";
 import { buildRecipe, type RedactionRequest } from "./build-recipe.ts";
+import { checkEdit, streamTypes } from "./compare-edit.ts";
 import { composeRedacted, countTracks, findChangedChannels } from "./compose-channels.ts";
 import { loadEdit } from "./external-edit.ts";
 
@@ -113,7 +114,7 @@ type ComposeCopy = () => Promise<ComposedCopy>;
 
 /** @throws USAGE */
 function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCopy {
-  const { path, content, proof, editedPath, blurSpans, changedChannels, out } = request;
+  const { path, content, proof, editedPath, blurSpans, out } = request;
   const { frames } = proof;
   if (editedPath !== undefined && frames === undefined) {
     const reason = `The frames of ${path} were not signed, so nothing would tie another program's edit to it.`;
@@ -124,13 +125,10 @@ function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCop
   }
   const signedRecipe = normalizeRecipe(buildRecipe(request));
   return async () => {
-    const isMuted = signedRecipe.mutes.length > 0;
-    const externalEdit =
-      editedPath && frames
-        ? await loadEdit({ path, frames, editedPath, blurSpans, isMuted, changedChannels, note })
-        : undefined;
+    const edit =
+      editedPath && frames ? await loadEdit({ path, frames, editedPath, blurSpans, recipe: signedRecipe }) : undefined;
     await using scratch = await openScratchFile(dirname(out));
-    const redactedCopy = await render({ content, proof, recipe: signedRecipe, scratch, externalEdit, onProgress() {} });
+    const redactedCopy = await render({ content, proof, recipe: signedRecipe, ...edit, scratch, onProgress() {} });
     await writeNewFile(out, redactedCopy.bytes());
     const dataChannels = frames && tracksOf(frames).flatMap(({ kind, channel }) => (kind === "data" ? [channel] : []));
     warnOfDataChannels(dataChannels ?? [], signedRecipe.channels, note);
@@ -138,19 +136,9 @@ function planByRecipe(request: RedactedCopyRequest, note: PrintNote): ComposeCop
       for (const channel of redactedCopy.skippedChannels ?? [])
         note(`Channel ${channel} is left out: it cannot be decoded, and so cannot be redacted.`);
     warnOfSideEffects(redactedCopy, out, note);
-    warnOfUnreleasedRanges(redactedCopy, note);
     const { recipe, ...withoutRecipe } = redactedCopy;
-    return externalEdit === undefined ? redactedCopy : withoutRecipe;
+    return edit === undefined ? redactedCopy : withoutRecipe;
   };
-}
-
-/** One recipe may serve several parts of a recording, so such a range is allowed. But its time may be mistyped. */
-function warnOfUnreleasedRanges({ clip, recipe }: RedactedCopy, note: PrintNote): void {
-  const parts = clip?.parts ?? [{ from: recipe.from ?? 0, to: recipe.to ?? Number.POSITIVE_INFINITY }];
-  const isReleased = ({ from = 0, to = Number.POSITIVE_INFINITY }: Pick<Recipe, "from" | "to">): boolean =>
-    parts.some((part) => from < part.to && to > part.from);
-  if (![...recipe.boxes, ...recipe.mutes].every(isReleased))
-    note("A box or muted range lies outside the released part. Check its times before you release the file.");
 }
 
 function warnOfDataChannels(
@@ -228,6 +216,16 @@ async function planByChannels(request: RedactedCopyRequest, note: PrintNote): Pr
   if (keptChannels.length === 0) return undefined;
   const { recording: selection } = await chooseSegments(recording, content, { ...clipChoice, channels: keptChannels });
   return async () => {
+    await checkEdit({
+      path,
+      editedPath,
+      channelsOf: (kind) =>
+        tracks.flatMap(({ codec_type }, index) => (codec_type === streamTypes[kind] ? index + 1 : [])),
+      endSeconds: segmentsOf(recording).reduce((end, { from, duration }) => Math.max(end, (from + duration) / 1000), 0),
+      recipe: { ...clipChoice, changed: [...changedChannels.keys()], mutes: [] },
+      takenSpans: [...changedChannels.keys()].map((channel) => ({ channel, from: 0, to: Number.POSITIVE_INFINITY })),
+    });
+
     await writeNewFile(
       out,
       composeRedacted({

@@ -3,6 +3,7 @@
 import { hasNoOriginalPicture } from "../../recording/original-pictures.ts";
 import type { RecipeEdit } from "../../recording/redaction-edits.ts";
 import type { Recipe } from "../../recording/redaction-recipe.ts";
+import { unchangedChannelsOf, withoutIdleRanges } from "../../recording/released-time.ts";
 import type { RecordingSpan, SegmentsReport } from "../../recording/segment-differences.ts";
 
 const remuxedMessage =
@@ -102,7 +103,8 @@ export function describeRedacted(report: SegmentsReport, name: string, signer: s
 }
 
 /** Describes what a recipe covers, mutes and cuts, and what the file still has as it was signed. */
-export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefined): string {
+export function describeRecipe(signedRecipe: Recipe, report: SegmentsReport | undefined): string {
+  const recipe = withoutIdleRanges(signedRecipe);
   const formatRange = ({ from, to }: Pick<Recipe, "from" | "to">): string =>
     (from ?? to) === undefined
       ? "throughout"
@@ -138,6 +140,7 @@ export function describeRecipe(recipe: Recipe, report: SegmentsReport | undefine
     ["Cut out", recipe.without?.map(formatRange) ?? []],
     ["Covered", boxes],
     ["Muted", recipe.mutes.map((mute) => `${formatRange(mute)} (${JSON.stringify(mute.reason)})`)],
+    ["Neither covered nor muted", unchangedChannelsOf(recipe).map((channel) => formatTrack(channel, report ?? {}))],
     ["Fully re-encoded", recipe.isConverted ? ["the file"] : reencoded],
     ["Proven to be original", original],
   ] as const;

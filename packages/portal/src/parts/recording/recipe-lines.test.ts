@@ -13,3 +13,8 @@ test("the recipient is told of each track that a release lacks", () => {
     ["Left out: a whole sound track (track 4)."],
   ]);
 });
+
+test("a muted range outside the released part is not listed", () => {
+  const mutes = [{ reason: "a name", from: 5, to: 6 }];
+  assert.equal(describeRecipe(words, { boxes: [], mutes, to: 3 }, "en").length, 1);
+});

@@ -1,12 +1,14 @@
 /** What the signed recipe of a redacted copy covers, mutes and cuts, in words. */
 import type { Recipe } from "@attestry/core";
 import { localeOf } from "@attestry/core/internal/format";
+import { unchangedChannelsOf, withoutIdleRanges } from "@attestry/core/internal/released-time";
 import type { Language } from "../../language.ts";
 import { formatTimecode, type RecordingWords } from "./positions.ts";
 
 type Line = readonly [text: string, reason?: string];
 
-export function describeRecipe(words: RecordingWords, recipe: Recipe, language: Language): Line[] {
+export function describeRecipe(words: RecordingWords, signedRecipe: Recipe, language: Language): Line[] {
+  const recipe = withoutIdleRanges(signedRecipe);
   const labels = words.recipe;
   const formatRange = ({ from, to }: Pick<Recipe, "from" | "to">): string =>
     (from ?? to) === undefined
@@ -30,6 +32,7 @@ export function describeRecipe(words: RecordingWords, recipe: Recipe, language: 
       ] as const;
     }),
     ...recipe.mutes.map((mute) => [labels.muted(formatRange(mute)), mute.reason] as const),
+    ...unchangedChannelsOf(recipe).map((channel) => [labels.unchanged(String(channel))] as const),
     ...(recipe.isConverted ? [[labels.converted] as const] : []),
     ...(recipe.reencoded ?? []).map((channel) => [labels.reencoded(String(channel))] as const),
   ];

@@ -25,6 +25,7 @@ export const recording = {
     solid: (percent: string, when: string): string => `Covered in black, up to ${percent}% of the picture: ${when}.`,
     blur: (percent: string, when: string): string => `Blurred, up to ${percent}% of the picture: ${when}.`,
     muted: (when: string): string => `Muted: ${when}.`,
+    unchanged: (track: string): string => `Nothing in track ${track} is covered or muted.`,
     converted: "The whole recording was re-encoded. None of it is proven to be original.",
     reencoded: (track: string): string =>
       `Track ${track} was completely re-encoded. None of it is proven to be original.`,

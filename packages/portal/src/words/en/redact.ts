@@ -35,6 +35,7 @@ export const redact = {
     time: "Type a time like 1:15 or 1:15.5.",
     order: "The end must come after the beginning.",
     late: "The recording has ended by then.",
+    outside: "This is outside the part to release, so it would hide nothing. Change its times, or remove it.",
     empty: "Nothing is covered, muted or cut yet.",
   },
   publicNotice:
@@ -47,6 +48,8 @@ export const redact = {
   done: "The redacted copy is filed with its original",
   reviewNote:
     "Check all of it before you hand it out. If something still shows, correct it above and create a new copy.",
+  /** Goes into the custody record of the copy, which its recipient reads. */
+  reviewPurpose: "checking the redacted copy",
   open: "Open the copy’s page",
   closeResult: "Close the copy",
   mayClose: "You may close this page. The copy will be here when you come back.",

@@ -26,6 +26,7 @@ export const recording: typeof en = {
     solid: (percent, when) => `Tapado en negro, hasta el ${percent}% de la imagen: ${when}.`,
     blur: (percent, when) => `Difuminado, hasta el ${percent}% de la imagen: ${when}.`,
     muted: (when) => `Silenciado: ${when}.`,
+    unchanged: (track) => `En la pista ${track} no se tapó ni se silenció nada.`,
     converted: "Toda la grabación se codificó de nuevo. No está probado que ninguna parte sea original.",
     reencoded: (track) =>
       `La pista ${track} se codificó de nuevo entera. No está probado que ninguna parte de ella sea original.`,

@@ -37,6 +37,7 @@ export const redact: typeof en = {
     time: "Escriba un tiempo como 1:15 o 1:15.5.",
     order: "El final debe ser posterior al principio.",
     late: "La grabación ya terminó en ese momento.",
+    outside: "Queda fuera de la parte que se entrega, así que no ocultaría nada. Cambie sus tiempos o quítelo.",
     empty: "Todavía no hay nada tapado, silenciado ni recortado.",
   },
   publicNotice:
@@ -48,6 +49,7 @@ export const redact: typeof en = {
   cancel: "Cancelar",
   done: "La copia quedó archivada con su original",
   reviewNote: "Revísela entera antes de entregarla. Si aún se ve algo, corríjalo arriba y haga otra copia.",
+  reviewPurpose: "revisión de la copia con partes ocultas",
   open: "Abrir la página de la copia",
   closeResult: "Cerrar la copia",
   mayClose: "Puede cerrar esta página. La copia estará aquí cuando vuelva.",

@@ -1,6 +1,7 @@
 /** A redaction while it is being made: times are the texts that were typed. */
 import type { Recipe, RecipeBox } from "@attestry/core";
 import type { TrackChoice } from "@attestry/core/internal/redaction";
+import { isReleased } from "@attestry/core/internal/released-time";
 import { isSubject } from "@attestry/core/internal/rendering";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { parseTime } from "../parse-time.ts";
@@ -65,22 +66,30 @@ export function isValidReason(text: string): boolean {
   return isSubject(text.trim());
 }
 
-type RangeProblem = "time" | "order" | "late";
+type RangeProblem = "time" | "order" | "late" | "outside";
 
-/** @param durationSeconds the recording's; 0 if it is not known */
+export interface RangeLimits {
+  /** The recording's; 0 if it is not known. */
+  readonly durationSeconds: number;
+  /** The part to release, in which a box or muted range must have some seconds. */
+  readonly released: RangeInput;
+}
+
 export function rangeProblemOf(
   range: RangeInput,
   end: keyof RangeInput,
-  durationSeconds: number,
+  { durationSeconds, released }: RangeLimits,
 ): RangeProblem | undefined {
   const { from = 0, to = Number.POSITIVE_INFINITY } = secondsOf(range);
+  const isInOrder = to - from >= 0.01;
   if (range[end].trim() !== "" && parseTime(range[end]) === undefined) return "time";
-  if (end === "from") return durationSeconds > 0 && from >= durationSeconds ? "late" : undefined;
-  return to - from < 0.01 ? "order" : undefined;
+  if (end === "to") return isInOrder ? undefined : "order";
+  if (durationSeconds > 0 && from >= durationSeconds) return "late";
+  return isInOrder && !isReleased(secondsOf(released), { from, to }) ? "outside" : undefined;
 }
 
 /**
- * @param durationSeconds as for `rangeProblemOf`
+ * @param durationSeconds as in `RangeLimits`
  * @param base what the working copy says that its recipes must have
  */
 export function recipeOf(draft: RedactionDraft, durationSeconds: number, base: Partial<Recipe>): Recipe {

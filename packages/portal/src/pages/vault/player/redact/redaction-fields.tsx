@@ -12,6 +12,8 @@ interface RedactionItemContext extends Pick<DraftActions, "timeTextOf"> {
   readonly words: RedactWords;
   /** Undefined for a photo. */
   readonly clock: PlaybackClock | undefined;
+  /** The part to release. */
+  readonly released: RangeInput;
   /** Whether problems are shown. */
   readonly showsErrors: boolean;
 }
@@ -23,12 +25,14 @@ interface FieldsProps<T> extends RedactionItemContext {
 }
 
 export function RangeFields(props: FieldsProps<RangeInput>): VNode | null {
-  const { words, clock, showsErrors, id, value, timeTextOf, onChange } = props;
+  const { words, clock, released, showsErrors, id, value, timeTextOf, onChange } = props;
   if (clock === undefined) return null;
   return (
     <div class="clip__ends">
       {(["from", "to"] as const).map((end) => {
-        const problem = showsErrors ? rangeProblemOf(value, end, clock.length) : undefined;
+        const problem = showsErrors
+          ? rangeProblemOf(value, end, { durationSeconds: clock.length, released })
+          : undefined;
         return (
           <div key={end}>
             <TextField

@@ -31,7 +31,7 @@ export function RedactionForm({
   const [refusalCount, setRefusalCount] = useState(0);
   const showsErrors = refusalCount > 0;
   useEffect(() => document.querySelector<HTMLElement>('.redact [aria-invalid="true"]')?.focus(), [refusalCount]);
-  const shared = { words, clock, showsErrors, timeTextOf: actions.timeTextOf };
+  const shared = { words, clock, released: draft, showsErrors, timeTextOf: actions.timeTextOf };
   const itemProps = (item: ItemRef) => ({
     ...shared,
     id: `${item.list}-${item.index}`,
@@ -95,8 +95,9 @@ export function RedactionForm({
 
 function hasProblem(draft: RedactionDraft, durationSeconds: number): boolean {
   const items = [...draft.boxes, ...draft.mutes];
+  const limits = { durationSeconds, released: draft };
   const hasInvalidRange = [draft, ...items].some(
-    (range) => rangeProblemOf(range, "from", durationSeconds) ?? rangeProblemOf(range, "to", durationSeconds),
+    (range) => rangeProblemOf(range, "from", limits) ?? rangeProblemOf(range, "to", limits),
   );
   return hasInvalidRange || items.some(({ reason }) => !isValidReason(reason));
 }
