@@ -3,57 +3,64 @@
  * and therefore every notary of a database, and a restored one, knows it.
  */
 import { AttestryError, type CustodyEvent } from "@attestry/core";
-import { vaultActionOf } from "@attestry/core/internal/orders";
+import { bulkPurposes, vaultActionOf } from "@attestry/core/internal/orders";
 import { isProgramLabel, labelOf, type Principal, signInMethodOf } from "@attestry/notary/internal/access";
+import { findAllEntries } from "@attestry/notary/internal/log";
+import type { Notary } from "@attestry/notary/internal/notary";
 import type { Vault, VaultObject } from "./vault.ts";
 
-const makerOf = (events: readonly CustodyEvent[]): string =>
-  events.find(({ action }) => action === "stored")?.who ?? "";
-
-/**
- * The sender may stand in for the maker, who may have left. A copy that a program made needs nobody: a program may
- * redact and disclose in one go. An export counts, since the command has no other way to show a file.
- */
-function wasShown(events: readonly CustodyEvent[], sender: string): boolean {
-  const maker = makerOf(events);
-  const viewings = events.filter(({ action }) => action === "read" || action === "exported");
-  return isProgramLabel(maker) || viewings.some(({ who }) => who === maker || who === sender);
+interface ShownDeps {
+  readonly vault: Pick<Vault, "readCustodyEvents">;
+  readonly notary: Pick<Notary, "find">;
 }
 
-function createUnseenError(names: string[]): AttestryError {
-  const message = `Neither its maker nor you have looked at this redacted copy: ${names.join(", ")}. Play or show it first.`;
-  return new AttestryError("MALFORMED_REQUEST", message, { data: { fault: "unseen", names } });
-}
+/** Far more statements than one content has. */
+const maxStatements = 1000;
 
-/** @throws MALFORMED_REQUEST, with `data.fault` "unseen" and the copies' record numbers in `data.names` */
-export async function checkWereShown(
-  vault: Pick<Vault, "readExhibit" | "readCustodyEvents">,
-  exhibitIds: readonly string[],
-  sender: string,
-): Promise<void> {
-  const names: string[] = [];
-  for (const id of new Set(exhibitIds)) {
-    const { object, sourceId } = await vault.readExhibit(id);
-    if (sourceId === undefined || object.state === "erased") continue;
-    const events = (await vault.readCustodyEvents(object.id)).map(({ event }) => event);
-    if (!wasShown(events, sender)) names.push(object.subject);
-  }
-  if (names.length > 0) throw createUnseenError(names);
-}
-
-/**
- * The same for the export of one file. Its maker may look at it that way, and so may whoever uses the command or a
- * program. It reads only the object's own events, so that a damaged part does not keep a file in.
- * @throws as `checkWereShown`
- */
-export async function checkShownForExport(
-  vault: Pick<Vault, "readCustodyEvents">,
+/** A copy that the command made, or that was stored again, is linked to no original. Its content's statement says what it is. */
+async function isRedactedCopy(
+  { notary }: ShownDeps,
   object: VaultObject,
-  exporter: Principal,
+  events: readonly CustodyEvent[],
+): Promise<boolean> {
+  if (events.some((event) => vaultActionOf(event) === "linked")) return true;
+
+  const entries = await findAllEntries(notary, { digest: object.contentHash, includesStored: true }, maxStatements);
+  return entries.some(({ statement }) => statement.redaction !== undefined);
+}
+
+/**
+ * A sender in the portal relies on the copy's maker, or looks at the copy. A program or the command cannot look, and so
+ * relies on any person.
+ */
+function wasShown(events: readonly CustodyEvent[], sender: Principal): boolean {
+  const maker = events.find(({ action }) => action === "stored")?.who;
+  const viewers = events
+    .filter(({ action, who, purpose }) => action === "read" && !isProgramLabel(who) && purpose !== bulkPurposes.renewal)
+    .map(({ who }) => who);
+
+  if (signInMethodOf(sender.kind) !== "session") return viewers.length > 0;
+  return viewers.some((who) => who === maker || who === labelOf(sender));
+}
+
+/**
+ * It reads only each object's own events, so that a damaged part does not keep a file in.
+ * @throws MALFORMED_REQUEST, with `data.fault` "unseen" and the copies' record numbers in `data.names`
+ */
+export async function checkWereShown(
+  deps: ShownDeps,
+  objects: readonly VaultObject[],
+  sender: Principal,
 ): Promise<void> {
-  if (signInMethodOf(exporter.kind) !== "session" || object.state === "erased") return;
-  const events = (await vault.readCustodyEvents(object.id)).map(({ event }) => event);
-  const isCopy = events.some((event) => vaultActionOf(event) === "linked");
-  const who = labelOf(exporter);
-  if (isCopy && who !== makerOf(events) && !wasShown(events, who)) throw createUnseenError([object.subject]);
+  const unseen: VaultObject[] = [];
+  for (const object of objects.filter(({ state }) => state !== "erased")) {
+    const events = (await deps.vault.readCustodyEvents(object.id)).map(({ event }) => event);
+    if (!wasShown(events, sender) && (await isRedactedCopy(deps, object, events))) unseen.push(object);
+  }
+  if (unseen.length === 0) return;
+
+  const pages = unseen.map(({ id }) => `/vault/${id}`).join(", ");
+  const message = `A person must look at a redacted copy before it is handed out. Sign in to the portal, and play or show it there: ${pages}`;
+  const names = unseen.map(({ subject }) => subject);
+  throw new AttestryError("MALFORMED_REQUEST", message, { data: { fault: "unseen", names } });
 }

@@ -14,7 +14,7 @@ import { createDisposal } from "./disposal.ts";
 import { createExhibitBinding } from "./exhibit-parts.ts";
 import { createExhibits } from "./exhibits.ts";
 import { createFeedVehicles } from "./feed-vehicles.ts";
-import { findCopies } from "./find-copies.ts";
+import { findCopies, hasRedactedCopy } from "./find-copies.ts";
 import { finishPartErasures } from "./finish-part-erasures.ts";
 import { createHousekeeping } from "./housekeeping.ts";
 import { createKeyRotation } from "./key-rotation.ts";
@@ -140,6 +140,7 @@ export async function createVault(
     readExhibit: exhibits.readExhibit,
     readExhibitToDisclose: exhibits.readExhibitToDisclose,
     findCopies: (id) => findCopies(caseDeps, id),
+    hasRedactedCopy: (object) => hasRedactedCopy(caseDeps, object),
     listCaseExhibits: exhibits.listCaseExhibits,
     authorize: exhibits.authorize,
     skipHiddenPapers: exhibits.skipHiddenPapers,

@@ -1,4 +1,4 @@
-/** Finds what would still show an object's content after its erasure. */
+/** Finds the other objects that show an object's content: those with the same bytes, and redacted copies. */
 import { encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { filedIdsOf } from "@attestry/core/internal/orders";
@@ -6,7 +6,7 @@ import type { CaseDeps } from "./case-actions.ts";
 import type { ObjectFacts } from "./catalogue/catalogue.ts";
 import { isUnerased } from "./exhibits.ts";
 import { toVaultObject } from "./object-lookup.ts";
-import type { RemainingCopies, RemainingCopy } from "./vault.ts";
+import type { RemainingCopies, RemainingCopy, VaultObject } from "./vault.ts";
 
 type CopyDeps = Pick<CaseDeps, "lookup" | "exhibits" | "papers">;
 
@@ -40,6 +40,17 @@ export async function findCopies(deps: CopyDeps, id: string): Promise<RemainingC
 
   const remaining = [...relatives.values()].filter(({ object }) => isUnerased(object));
   return { copies: remaining.map(({ object, relation }) => ({ ...toVaultObject(object), relation })), isComplete };
+}
+
+/** Also true if damage hides the answer, since the caller would otherwise hand out an original without a warning. */
+export function hasRedactedCopy({ lookup, exhibits }: CopyDeps, { id, contentHash }: VaultObject): Promise<boolean> {
+  async function search(): Promise<boolean> {
+    const twins = await lookup.findAll(encodeHex(contentHash));
+    for (const sourceId of new Set([id, ...twins.map((twin) => twin.id)]))
+      if ((await exhibits.redactedCopiesOf(sourceId)).length > 0) return true;
+    return false;
+  }
+  return search().catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), true));
 }
 
 async function findRelatives(

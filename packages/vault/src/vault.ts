@@ -357,6 +357,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   readExhibitToDisclose(ref: string): Promise<Exhibit>;
   /** The stored copies that the object's erasure leaves, or has left. */
   findCopies(id: string): Promise<RemainingCopies>;
+  /** Whether a redacted copy was made of this content, from whichever object and in whichever case. */
+  hasRedactedCopy(object: VaultObject): Promise<boolean>;
   /** All exhibits of a case, newest first, also the erased ones. None can be missing. */
   listCaseExhibits(number: string): Promise<Exhibit[]>;
   /**

@@ -1,9 +1,11 @@
 /** What an export asks of the notary. Requests are repeated while it is busy or cannot be reached for a moment. */
+
 import { AttestryError, isAttestryError, parseTrustFile, sha256, verify } from "@attestry/core";
 import { createVaultClient } from "@attestry/core/client";
 import { isInLog } from "@attestry/core/client/judge";
 import { waitFor } from "@attestry/core/internal/every";
 import { createSend } from "@attestry/core/internal/http";
+import { bulkPurposes } from "@attestry/core/internal/orders";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
 import { retry } from "@attestry/core/retry";
 import { computeRetryDelayMs } from "../notarize/register-statements.ts";
@@ -103,7 +105,7 @@ export async function connectExportSource(options: ReadingOptions, output: Outpu
       }),
     async download(id, save) {
       try {
-        await withRetries(async () => save(await vault.export(id, "export of all data")));
+        await withRetries(async () => save(await vault.export(id, bulkPurposes.export)));
         return undefined;
       } catch (error) {
         if (!isAttestryError(error) || /^(POLICY_(UNAUTHORISED|FORBIDDEN)|PUSHBACK)$/.test(error.code)) throw error;

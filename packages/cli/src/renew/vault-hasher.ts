@@ -1,7 +1,9 @@
 /** Computes new hashes of the files in a notary's vault. The vault records each read as a custody event. */
+
 import { encodeHex, parseStatement } from "@attestry/core";
 import { type VaultClient, withinRate } from "@attestry/core/client";
 import { createDamagedFileError } from "@attestry/core/internal/damaged-file";
+import { bulkPurposes } from "@attestry/core/internal/orders";
 import type { RenewalHash } from "@attestry/core/renewal";
 import { rehash } from "./rehash.ts";
 
@@ -25,7 +27,7 @@ export async function createVaultHasher(
     const id = ids.get(signedHash);
     if (id === undefined) return undefined;
     const { sha256Digest, renewalDigest } = await rehash(
-      await withinRate(() => vault.read(id, "renewal of evidence")),
+      await withinRate(() => vault.read(id, bulkPurposes.renewal)),
       hash,
     );
     if (encodeHex(sha256Digest) === signedHash) return renewalDigest;

@@ -18,6 +18,6 @@ export async function fileRedactedCopy(options: FileCopyOptions, ref: string, ou
   const vault = connectVault(options);
   const [original, file] = await Promise.all([resolveObjectRef(options.of), resolveObjectRef(ref)]);
   printRecord(await vault.object(await vault.fileRedactedCopy(original, { file, reason, purpose })), output);
-  output.note("Nothing has checked what the file hides. Look at the copy before you hand it out.");
+  output.note("Nothing has checked what the file hides. Open the copy in the portal, or it cannot be handed out.");
   return 0;
 }

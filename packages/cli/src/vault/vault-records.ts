@@ -11,7 +11,7 @@ import {
 import { formatSize } from "@attestry/core/internal/units";
 import type { ExitCode } from "../command.ts";
 import { receiveFile } from "../files/receive-file.ts";
-import { checkFormat, checkText, parseWholeNumber } from "../settings/cli-settings.ts";
+import { checkFormat, checkText, parseWholeNumber, serverUrl } from "../settings/cli-settings.ts";
 import { resolveObjectRef } from "../settings/object-ref.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { createProgress, formatNumber } from "../terminal/progress.ts";
@@ -106,13 +106,22 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   const progress = createProgress("Exporting", !output.json);
   progress.setTotal(1, object.size);
   try {
-    await receiveFile(out, await vault.export(object.id, purpose), object.hash, progress.addBytes);
+    const content = await vault.export(object.id, purpose).catch((error: unknown) => {
+      if (!isAttestryError(error) || error.data["fault"] !== "unseen") throw error;
+      const page = `${serverUrl(options.server)}/vault/${object.id}`;
+      const message = `Nobody has looked at this redacted copy yet. Play or show it at ${page} and run this again.`;
+      throw new AttestryError("USAGE", message, { data: error.data, cause: error });
+    });
+    await receiveFile(out, content, object.hash, progress.addBytes);
   } finally {
     progress.finish();
   }
   const { size } = statSync(out);
   output.printJson({ ...object, size, file: out });
   output.line(`${output.style("green", "✓")} ${sanitize(out)}, ${formatSize(size)}, SHA-256 ${object.hash}`);
+  if (object.hasRedactedCopy) output.note("This is an unredacted original. A redacted copy was made of it.");
+  if (object.newerCopy)
+    output.note(`There is a newer redacted copy of the same original: ${sanitize(object.newerCopy)}`);
   return 0;
 }
 
@@ -239,6 +248,8 @@ export function printRecord(object: VaultObject, output: Output, notes?: Notes):
     ["parts", object.parts?.map(({ subject, privateName }) => privateName ?? subject).join("; ")],
     ["part of", object.partOf],
     ["made from", object.source],
+    ["redacted as", object.releases?.join("; ")],
+    ["newer copy", object.newerCopy],
     ["disposal", object.disposalAt && `approved: it is erased after ${object.disposalAt}`],
     ["erased", object.erasedAt],
   ];

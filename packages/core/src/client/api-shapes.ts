@@ -514,6 +514,8 @@ export const membersOfVaultObject = (): v.ObjectEntries => ({
   }))),
   source: v.optional(v.string()),
   releases: v.optional(v.array(v.string())),
+  newerCopy: v.optional(v.string()),
+  hasRedactedCopy: v.optional(v.boolean()),
   remaining: v.optional(v.object({
     copies: v.array(v.object({
       id: v.string(),

@@ -1807,6 +1807,8 @@ export interface PackagePreview {
     readonly id: string;
     readonly title: string;
     readonly officer?: string;
+    /** It is an unredacted original: a redacted copy was made of the same content */
+    readonly hasRedactedCopy?: boolean;
     /** The exhibit's file, and then its sidecars */
     readonly files?: readonly {
       /** As staff know it. A private name is not in the package */
@@ -2832,7 +2834,12 @@ export interface VaultObject {
   }[];
   /** The recording that this is a release of */
   readonly source?: string;
+  /** Its redacted copies, newest first */
   readonly releases?: readonly string[];
+  /** The newest redacted copy of `source`, if that is another */
+  readonly newerCopy?: string;
+  /** In the answer for one object: this content was redacted, here or in another object */
+  readonly hasRedactedCopy?: boolean;
   /** With an erasure, a disposal or `withCopies`: the stored files that its erasure leaves, as far as you may see them. They have the same content, or are redacted copies or originals */
   readonly remaining?: {
     readonly copies: readonly {

@@ -20,6 +20,9 @@ export const disposalApprovalPrefix = "disposal of record ";
 export const disposalApprovalOrder = (id: string, notBefore: number): string =>
   `${disposalApprovalPrefix}${id} approved, not before ${new Date(notBefore * 1000).toISOString()}`;
 
+/** The purposes of the commands that go through all stored files. Nobody looks at the files, and no outsider gets them. */
+export const bulkPurposes = { export: "export of all data", renewal: "renewal of evidence" } as const;
+
 const filedPattern = /^filed (in case|with record) ([a-z2-7]{26})$/;
 const approvedPattern =
   /^disposal of record ([a-z2-7]{26}) approved, not before (\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.000Z)$/;

@@ -60,6 +60,10 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
   // The address at which the client has reached this notary may differ from one repetition to the next.
   const idOf = (principal: Principal, { page: _page, ...request }: ExportRequest): string =>
     hashSecret(JSON.stringify([ownerKeyOf(principal), request])).slice(0, 20);
+  async function checkExhibitsShown(sender: Principal, { exhibits }: ExportRequest): Promise<void> {
+    const objects = await Array.fromAsync(new Set(exhibits), async (id) => (await vault.readExhibit(id)).object);
+    await checkWereShown(deps, objects, sender);
+  }
   let isStarted = false;
   async function sweep(): Promise<void> {
     if (!isStarted || !notary.gate.mayRun({ activeCopy: true, duty: leaderDuty })) return;
@@ -83,7 +87,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         const checkSender = createExportCheck(deps, principal, request.exhibits);
         const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
-        await checkWereShown(vault, request.exhibits, labelOf(principal));
+        await checkExhibitsShown(principal, request);
         const exhibits = await inspectExhibits(deps, request, progress, signal);
         await checkSender();
         const objectIds = objectIdsOf(exhibits);
@@ -116,7 +120,7 @@ export function createDisclosureService(deps: DisclosureDeps): DisclosureService
         const checkSender = createExportCheck(deps, principal, request.exhibits);
         const decision = await papers.decide(principal, request.exhibits);
         await readVerifierPage(deps);
-        await checkWereShown(vault, request.exhibits, labelOf(principal));
+        await checkExhibitsShown(principal, request);
         const exhibits = await inspectExhibits(deps, request, progress, signal);
         await checkSender();
         const objectIds = objectIdsOf(exhibits);

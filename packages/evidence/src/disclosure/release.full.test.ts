@@ -15,7 +15,9 @@ test("the papers say which exhibit is a redacted copy, of what, and by whom", { 
   const { id, entryIndex } = await server.store(readFileSync(path), { subject: "room-2/talk.wav" });
   const vault = createVaultClient({ url: server.url, token: await server.tokenFor("T. Ortiz", "custodian") });
   const recipe = { boxes: [], mutes: [{ reason: "a name", from: 0, to: 1 }] };
-  const { key, exhibits, purpose } = wishFor([await vault.redact(id, { purpose: "discovery", recipe }), id]);
+  const copyId = await vault.redact(id, { purpose: "discovery", recipe });
+  await (await server.ask("GET", `/v1/objects/${copyId}/content`)).bytes();
+  const { key, exhibits, purpose } = wishFor([copyId, id]);
   const made = await server.sender.export({ key, exhibits, purpose });
   const files = await unpack(await (await server.ask("GET", `/v1/packages/${made.id}`)).bytes());
   for (const name of ["index.html", "declaration.html", "exhibit-001/custody-report.html"]) {

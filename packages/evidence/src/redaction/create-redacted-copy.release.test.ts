@@ -96,24 +96,21 @@ test("an erasure that comes while a copy is being filed follows the filing", opt
   assert.ok((await lastEntryOf(copy)) < (await lastEntryOf(id)));
 });
 
-test(
-  "the portal exports a copy only once it was seen, and its maker may see it by exporting it",
-  options,
-  async (t) => {
-    const { server, id, vault, hire, lee } = await start(t);
-    const copy = await lee.redact(id, request);
-    const kim = await hire("Kim", "custodian");
-    const unseen = { data: { fault: "unseen", names: [(await vault.object(copy)).subject], status: 400 } };
-    await assert.rejects(kim.export(copy, "to the press"), unseen);
-    const program = createVaultClient({ url: server.url, token: await server.tokenFor("records", "custodian") });
-    await Array.fromAsync(await program.export(copy, "vault get"));
-    await assert.rejects(kim.export(copy, "to the press"), unseen);
-    await Array.fromAsync(await kim.export(id, "the original"));
-    await Array.fromAsync(await lee.export(copy, "checking"));
-    await Array.fromAsync(await kim.export(copy, "to the press"));
-    assert.equal((await server.sender.disclose({ ...wishFor([copy]), case: "A" })).disclosure.state, "delivered");
-  },
-);
+test("a copy is exported only once it was seen, except in the export of all data", options, async (t) => {
+  const { server, id, vault, hire, lee } = await start(t);
+  const copy = await lee.redact(id, request);
+  const kim = await hire("Kim", "custodian");
+  const unseen = { data: { fault: "unseen", names: [(await vault.object(copy)).subject], status: 400 } };
+  await assert.rejects(kim.export(copy, "to the press"), unseen);
+  const program = createVaultClient({ url: server.url, token: await server.tokenFor("records", "custodian") });
+  for (const exporter of [program, lee]) await assert.rejects(exporter.export(copy, "vault get"), unseen);
+  await Array.fromAsync(await program.export(copy, "export of all data"));
+  await assert.rejects(kim.export(copy, "to the press"), unseen);
+  await Array.fromAsync(await kim.export(id, "the original"));
+  await Array.fromAsync(await lee.read(copy, "checking"));
+  await Array.fromAsync(await kim.export(copy, "to the press"));
+  assert.equal((await server.sender.disclose({ ...wishFor([copy]), case: "A" })).disclosure.state, "delivered");
+});
 
 test("a request for a working copy that delivers nothing is no access", options, async (t) => {
   const { server, id, admin } = await start(t);

@@ -137,7 +137,9 @@ async function fileCopy(
   proof: ProofFile,
   redactedCopy: CopyContent & Pick<RedactedCopy, "recipe" | "source"> & { readonly hasStoredBytes?: boolean },
 ): Promise<string> {
-  const { source, actor, signal } = request;
+  const { source, signal } = request;
+  // The copy's recipient reads its custody events. The purpose that was typed for the original is not meant for them.
+  const actor = { ...request.actor, purpose: "making a redacted copy" };
   const isOfPaper = await vault.papers.isPaper(source);
   const uploadIds: string[] = [];
   async function upload(contentType: string, bytes: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<CompleteUpload> {

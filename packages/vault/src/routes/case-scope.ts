@@ -208,6 +208,19 @@ export async function describeWithCopies(
   return { ...(await describeObject(vault, request, object)), remaining: { copies, isComplete } };
 }
 
+/** The newest copy of the same original that is newer than this one, not erased, and visible to the user. */
+async function findNewerCopy(vault: Vault, request: FastifyRequest, copy: Exhibit): Promise<string | undefined> {
+  if (copy.sourceId === undefined) return undefined;
+
+  // Damage to the original was reported. It must not keep the copy from being shown.
+  const source = await vault.readExhibit(copy.sourceId).catch(fallbackIf(hasCode("UNAVAILABLE_MISMATCH"), undefined));
+  for (const id of source?.redactedCopyIds ?? []) {
+    if (id === copy.object.id) break;
+    if ((await vault.readObject(id)).state === "whole" && (await maySee(vault, request, id, false))) return id;
+  }
+  return undefined;
+}
+
 /** An object with what it has from its exhibit. */
 export async function describeObject(vault: Vault, request: FastifyRequest, object: VaultObject): Promise<ObjectJson> {
   const exhibit = await vault.readExhibit(object.id);
@@ -221,6 +234,7 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
   const { holds, caseHolds } = await describeHolds(vault, request, exhibit);
   const isMain = mainObject.id === object.id;
   const source = sourceId !== undefined && (await isVisible(sourceId)) ? await vault.readObject(sourceId) : undefined;
+  const newerCopy = isMain ? await findNewerCopy(vault, request, exhibit) : undefined;
   const mayReadNames = can(principalOf(request), "object:read") || (await isVisible(mainObject.id));
   const names = mayReadNames ? await readPrivateNames(vault, [mainObject, ...parts], source) : undefined;
   const nameOf = (subject: string): { privateName?: string } => {
@@ -246,6 +260,7 @@ export async function describeObject(vault: Vault, request: FastifyRequest, obje
     ...(cases.length > 0 && { cases }),
     ...(source !== undefined && { source: source.id }),
     ...(releases.length > 0 && { releases }),
+    ...(newerCopy !== undefined && { newerCopy }),
     ...(disposalAt !== undefined && { disposalAt: toIsoTime(disposalAt) }),
   };
 }

@@ -6,13 +6,14 @@
 import { Readable } from "node:stream";
 import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { bulkPurposes } from "@attestry/core/internal/orders";
 import { labelOf, principalOf } from "@attestry/notary/internal/access";
 import { findNewestEntry } from "@attestry/notary/internal/log";
 import type { Notary } from "@attestry/notary/internal/notary";
 import { forbidCaching, parseRange, streamBody } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
 import { Type } from "typebox";
-import { checkShownForExport } from "../check-were-shown.ts";
+import { checkWereShown } from "../check-were-shown.ts";
 import type { Actor, ContentStream, Vault, VaultObject } from "../vault.ts";
 import {
   actingCaseIdOf,
@@ -143,7 +144,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     schema: { summary: "One object", params: refParams, querystring: copiesQuery, response: { 200: objectSchema } },
     async handler(request) {
       const describe = request.query.withCopies ? describeWithCopies : describeObject;
-      return describe(vault, request, await vault.readObject(request.params.ref));
+      const object = await vault.readObject(request.params.ref);
+      const hasRedactedCopy = await vault.hasRedactedCopy(object);
+      return { ...(await describe(vault, request, object)), ...(hasRedactedCopy && { hasRedactedCopy }) };
     },
   });
 
@@ -186,7 +189,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     },
     async handler(request, reply) {
       const object = await vault.readObject(request.params.ref);
-      await checkShownForExport(vault, object, principalOf(request));
+      // The export of all data stays with the agency, and has each original too.
+      if (request.body.purpose !== bulkPurposes.export)
+        await checkWereShown({ vault, notary }, [object], principalOf(request));
       return sendContent(reply, await vault.export(object.id, actorOf(request, request.body.purpose)));
     },
   });

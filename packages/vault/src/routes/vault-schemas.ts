@@ -112,7 +112,13 @@ export const objectSchema = defineResource(
     partOf: Type.Optional({ ...idSchema, description: "The recording whose proof or sidecar this is" }),
     cases: Type.Optional(Type.Array(Type.Object({ number: textSchema, isOpen: Type.Boolean() }))),
     source: Type.Optional({ ...idSchema, description: "The recording that this is a release of" }),
-    releases: Type.Optional(Type.Array(idSchema)),
+    releases: Type.Optional(Type.Array(idSchema, { description: "Its redacted copies, newest first" })),
+    newerCopy: Type.Optional({ ...idSchema, description: "The newest redacted copy of `source`, if that is another" }),
+    hasRedactedCopy: Type.Optional(
+      Type.Boolean({
+        description: "In the answer for one object: this content was redacted, here or in another object",
+      }),
+    ),
     remaining: Type.Optional(
       Type.Object(
         {

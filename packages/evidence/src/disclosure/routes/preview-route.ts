@@ -56,6 +56,9 @@ const previewSchema = defineResource("PackagePreview", "What a package would rev
       id: Type.String(),
       title: Type.String(),
       officer: optionalText,
+      hasRedactedCopy: Type.Optional(
+        Type.Boolean({ description: "It is an unredacted original: a redacted copy was made of the same content" }),
+      ),
       files: Type.Optional(
         Type.Array(
           Type.Object({
@@ -118,7 +121,16 @@ export function addPreviewRoute(app: FastifyInstance, deps: DisclosureDeps): voi
       name: await readStaffName(request, file),
       packageName: packageNames[index] as string,
     }));
-    return { id: object.id, title, officer: notes?.officer || undefined, files: namedFiles, names, events };
+    const hasRedactedCopy = await vault.hasRedactedCopy(object);
+    return {
+      id: object.id,
+      title,
+      officer: notes?.officer || undefined,
+      ...(hasRedactedCopy && { hasRedactedCopy }),
+      files: namedFiles,
+      names,
+      events,
+    };
   }
 
   /** The name that this user sees among the stored files. */

@@ -106,6 +106,7 @@ export function AccessSection({ context, object, onAccessed, onWithdrawn }: Acce
         {!isViewable && <p class="use__note">{words.downloadNote}</p>}
         {context.hasPermission("object:export") && (
           <p class="use__note">
+            {object.hasRedactedCopy && <strong>{context.words.storedFile.redactedCopy.ofOriginal} </strong>}
             {words.exportNote} {words.packageNote}
           </p>
         )}

@@ -19,6 +19,7 @@ import { NotesSection } from "./notes.tsx";
 import { ObjectCases } from "./object-cases.tsx";
 import { paperRecordsRow } from "./paper-records.tsx";
 import { mayRedact } from "./player/redactable.tsx";
+import { RedactedCopyFacts } from "./redacted-copy-facts.tsx";
 import { RedactedElsewhere } from "./redacted-elsewhere.tsx";
 import { RegistrationWarning } from "./registration-warning.tsx";
 import { RelatedObjects } from "./related-objects.tsx";
@@ -85,6 +86,7 @@ export function ObjectPage({ context, reference }: ObjectPageProps): VNode {
       {object !== undefined && (
         <>
           {object.source && <SourceTitle context={context} source={object.source} />}
+          {object.source && <RedactedCopyFacts words={words} copy={object} />}
           <RegistrationWarning words={words} object={object} />
           {object.state === "whole" && (
             <AccessSection context={context} object={object} onAccessed={onCustodyEvent} onWithdrawn={reload} />

@@ -4,11 +4,13 @@ import { test } from "node:test";
 import { createVaultClient } from "@attestry/core/client";
 import { withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
 import { startVaultServer } from "../../../../server/test-kit/http/vault.ts";
-import { builtPortal, checkAccessibility, openBrowser, openPage } from "../../../test-kit/browser.ts";
+import { builtPortal, checkAccessibility, look, openBrowser, openPage } from "../../../test-kit/browser.ts";
 import { createWav } from "../../../test-kit/media.ts";
 import { sessionOf } from "../../../test-kit/staff.ts";
 
-test("an unseen copy is not exported, and the erasure of its original names it", { skip: withoutFfmpeg }, async (t) => {
+test("the portal explains an unseen copy, a newer copy, an unredacted original and a range that hides nothing", {
+  skip: withoutFfmpeg,
+}, async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startVaultServer(t, { portal: await builtPortal() });
   const { id } = await server.store(createWav(2), { subject: "talk.wav", type: "audio/wav" });
@@ -38,4 +40,30 @@ test("an unseen copy is not exported, and the erasure of its original names it",
   await page.getByLabel("What do you need it for?").fill("to the press");
   await page.getByRole("button", { name: "Export a copy" }).click();
   await page.getByText("You have not looked at: talk.redacted-").waitFor();
+
+  await vault.redact(id, { purpose: "a", recipe: { boxes: [], mutes: [{ reason: "an address", from: 1, to: 2 }] } });
+  await page.goto(`${server.url}/vault/${id}`);
+  const copies = page.locator("[data-related=releases] .redacted-copy");
+  await copies.first().getByText("an address").waitFor();
+  await copies.last().getByText("a name").waitFor();
+  await copies.last().getByText("There is a newer copy.").waitFor();
+  await look(page, "vault-two-copies");
+
+  const twin = await server.store(createWav(2), { subject: "talk-again.wav", type: "audio/wav" });
+  await page.goto(`${server.url}/vault/${twin.id}`);
+  await page.getByRole("button", { name: "Disclose…" }).click();
+  await dialog.getByText("you have chosen the unredacted original: talk-again.wav").waitFor();
+
+  await page.goto(`${server.url}/vault/${id}`);
+  await page.getByLabel("What do you need it for?").fill("redacting");
+  await page.getByRole("button", { name: "Play here" }).click();
+  await page.getByRole("button", { name: "Redact", exact: true }).click();
+  await page.getByRole("button", { name: "Mute from here" }).click();
+  await page.locator("#mutes-0-from").fill("0:01.5");
+  await page.locator("#mutes-0-to").fill("0:02");
+  await page.locator("#mutes-0-reason").fill("a name");
+  await page.locator("#part-to").fill("0:01");
+  await page.getByRole("button", { name: "Create the redacted copy" }).click();
+  await page.getByText("This is outside the part to release").waitFor();
+  await look(page, "vault-redact-outside");
 });

@@ -1,4 +1,5 @@
 /** One page of the vault's objects, newest first. */
+
 import type { ObjectLabel, ObjectQuery, VaultObject } from "@attestry/core/client";
 import { formatSize } from "@attestry/core/internal/units";
 import type { VNode } from "preact";
@@ -11,6 +12,7 @@ import { AddPreview } from "./add-preview.tsx";
 import { describeKind, isScan, recordName } from "./describe-object.ts";
 import { findObjects } from "./find-objects.ts";
 import { DisclosureList } from "./hand-over/disclosure-list.tsx";
+import { RedactedCopyFacts } from "./redacted-copy-facts.tsx";
 import { StateTag } from "./retention-state.tsx";
 import { type ObjectSelection, SelectAll, SelectionActions, useSelection } from "./selection.tsx";
 import { SourceTitle } from "./source-title.tsx";
@@ -156,6 +158,7 @@ function VaultResultItem({ context, object, selection }: VaultResultItemProps): 
               </p>
             )}
             {object.source && <SourceTitle context={context} source={object.source} />}
+            {object.source && <RedactedCopyFacts words={words} copy={object} />}
             {cases && (
               <p class="found__when">
                 {words.cases.heading}: <bdi>{cases.map(({ number }) => number).join(", ")}</bdi>

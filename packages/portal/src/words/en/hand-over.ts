@@ -10,6 +10,7 @@ export const words = {
   contents:
     "The package contains the exhibits with their subtitles, positions, titles, officers, proofs and custody records. It also has an index, a draft declaration and a page that verifies everything. Notes are not included.",
   unredacted: "These have a redacted copy, but you have chosen the unredacted original:",
+  outdated: "These redacted copies have a newer one:",
   case: "Case",
   caseHint: "Actions for other cases are withheld.",
   chooseCase: "Choose…",

@@ -7,6 +7,12 @@ export const storedFile = {
   withheld:
     "The register’s rules do not let you see this document. You can see what prevents its erasure, and a custodian can lift that.",
   sourceTitle: "The original’s title:",
+  redactedCopy: {
+    made: "Redacted copy, made",
+    newer: "There is a newer copy.",
+    hides: "What it hides",
+    ofOriginal: "This is an unredacted original. A redacted copy was made of it.",
+  },
   documentOf: (number: string): string => `Document of ${number}`,
   applicationDocument: "Document of an application",
   databaseScan: (guard: string): string => `Scan of the database “${guard}”`,

@@ -147,7 +147,7 @@ export const words = {
     parts: "These files belong to this record. Its holds, class, cases and erasure cover them too:",
     partOf: "It belongs to this recording:",
     source: "It was made from:",
-    releases: "Made from it:",
+    releases: "Made from it, newest first:",
   },
   cases: {
     heading: "Cases",
@@ -211,7 +211,7 @@ export const words = {
   access: {
     heading: "View or export",
     purpose: "What do you need it for?",
-    purposeHint: "It is recorded under your name, with the time.",
+    purposeHint: "It is recorded under your name, with the time. Whoever receives this file in a package can read it.",
     purposeInvalid: "Enter the purpose, in 1 to 512 ordinary characters.",
     play: "Play here",
     show: "Show here",

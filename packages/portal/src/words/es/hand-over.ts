@@ -13,6 +13,7 @@ export const words: typeof en = {
   contents:
     "El paquete tiene las pruebas con sus subtítulos, posiciones, títulos, agentes y comprobantes, la custodia de cada una, un índice, un borrador de declaración y una página que lo verifica todo. Las notas se quedan aquí.",
   unredacted: "Estas tienen una copia con partes ocultas, pero usted eligió el original completo:",
+  outdated: "De estas copias con partes ocultas hay una más reciente:",
   case: "Caso",
   caseHint: "Lo que se hizo para otros casos queda reservado.",
   chooseCase: "Elija…",

@@ -149,7 +149,7 @@ export const words: typeof en = {
     parts: "Estos le pertenecen. Sus retenciones, clase, casos y borrado también los abarcan:",
     partOf: "Pertenece a esta grabación:",
     source: "Se hizo a partir de:",
-    releases: "Hechos a partir de él:",
+    releases: "Hechos a partir de él, del más reciente al más antiguo:",
   },
   cases: {
     heading: "Casos",
@@ -213,7 +213,7 @@ export const words: typeof en = {
   access: {
     heading: "Verlo o sacar una copia",
     purpose: "¿Para qué lo necesita?",
-    purposeHint: "Queda anotado con su nombre y la hora.",
+    purposeHint: "Queda anotado con su nombre y la hora. Quien reciba este archivo en un paquete puede leerlo.",
     purposeInvalid: "Diga para qué es, con 1 a 512 caracteres corrientes.",
     play: "Reproducir aquí",
     show: "Mostrar aquí",

@@ -131,7 +131,8 @@ function ExportDialog({
     if (firstInvalid === undefined) void run(createPackage);
     else document.getElementById(`hand-over-${firstInvalid}`)?.focus();
   };
-  const unredactedOriginals = exhibits.filter(({ releases = [] }) => releases.length > 0);
+  const originalIds = preview?.exhibits.filter(({ hasRedactedCopy }) => hasRedactedCopy).map(({ id }) => id) ?? [];
+  const unredactedOriginals = exhibits.filter(({ id, partOf = id }) => originalIds.includes(partOf));
   const isDone = result !== undefined && !("disclosure" in result && mustRepeat(result));
   // The button that had the focus is gone then.
   const outcome = useRef<HTMLDivElement>(null);
@@ -150,12 +151,8 @@ function ExportDialog({
       <h2 id="hand-over-title">{words[`${mode}Title`](exhibits.length)}</h2>
       <form onSubmit={submit}>
         {!isDone && <p>{words.contents}</p>}
-        {!isDone && unredactedOriginals.length > 0 && (
-          <p role="alert">
-            <strong>{words.unredacted}</strong>{" "}
-            <bdi>{unredactedOriginals.map(({ subject, privateName }) => privateName ?? subject).join(", ")}</bdi>
-          </p>
-        )}
+        {!isDone && <ChoiceWarning text={words.unredacted} exhibits={unredactedOriginals} />}
+        {!isDone && <ChoiceWarning text={words.outdated} exhibits={exhibits.filter(({ newerCopy }) => newerCopy)} />}
         {!isDone && mode === "disclose" && hasMail === false && <p>{words.noMail}</p>}
         {!isDone && caseChoices.current.length > 1 && (
           <ChoiceField
@@ -218,6 +215,22 @@ function ExportDialog({
         </div>
       </form>
     </dialog>
+  );
+}
+
+/** Names the exhibits that were probably chosen by mistake. */
+function ChoiceWarning({
+  text,
+  exhibits,
+}: {
+  readonly text: string;
+  readonly exhibits: readonly VaultObject[];
+}): VNode | null {
+  if (exhibits.length === 0) return null;
+  return (
+    <p role="alert">
+      <strong>{text}</strong> <bdi>{exhibits.map(({ subject, privateName }) => privateName ?? subject).join(", ")}</bdi>
+    </p>
   );
 }
 

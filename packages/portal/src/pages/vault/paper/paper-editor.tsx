@@ -138,7 +138,9 @@ function LoadedEditor({ client, loaded, onReload, ...props }: LoadedEditorProps)
         {...props}
         words={{ ...words, unchanged: words.paper.unchanged }}
         job={job}
-        renderCopy={(copy) => <PaperView {...props} object={copy} onAccessed={() => {}} />}
+        renderCopy={(copy) => (
+          <PaperView {...props} object={copy} purpose={words.reviewPurpose} onAccessed={() => {}} />
+        )}
       />
     </>
   );

@@ -30,12 +30,12 @@ test("a case's report is blacked out, and handed over with a note that was redac
   const invited = await server.ask("POST", "/v1/staff", { body: { name: "R. Diaz", roles: ["custodian:26-1"] } });
   const { link } = await invited.json();
   const page = await acceptInvitation(t, link);
-  await page.setViewportSize(widths.desktop);
+  await page.setViewportSize({ ...widths.desktop, height: 800 });
   await page.goto(new URL(`/vault/${report}`, link).href);
   const press = (name: string): Promise<void> => page.getByRole("button", { name, exact: true }).click();
   const sheet = page.locator('.counter__sheet[aria-busy="false"]');
   async function showPaper(): Promise<void> {
-    await page.getByLabel("What do you need it for?").fill("discovery");
+    await page.getByLabel("What do you need it for?").fill("hiding Jane_Roe");
     await press("Show here");
   }
   async function openEditor(): Promise<void> {
@@ -55,6 +55,10 @@ test("a case's report is blacked out, and handed over with a note that was redac
   await openEditor();
   await sheet.evaluate((element) => element.scrollIntoView());
   const { x, y, width, height } = (await sheet.boundingBox()) ?? assert.fail();
+  const shape = await sheet
+    .locator("img")
+    .evaluate((image: HTMLImageElement) => image.naturalHeight / image.naturalWidth);
+  assert.ok(Math.abs(height / width - shape) < 0.01, "the page keeps its shape");
   // A drag that the browser cancels, as when a finger scrolls, hides nothing.
   await page.mouse.move(x + 0.2 * width, y + 0.1 * height);
   await page.mouse.down();

@@ -124,7 +124,9 @@ function LoadedEditor({ words, client, media, loaded, onReload, ...props }: Load
         {...props}
         words={words}
         job={job}
-        renderCopy={(copy) => <MediaView {...props} kind={media.kind} object={copy} onAccessed={() => {}} />}
+        renderCopy={(copy) => (
+          <MediaView {...props} kind={media.kind} object={copy} purpose={words.reviewPurpose} onAccessed={() => {}} />
+        )}
       />
     </>
   );
