@@ -2436,6 +2436,8 @@ export interface ScanAnswer {
   readonly pages: number;
   /** The instrument that it is recorded as already */
   readonly number?: string;
+  /** The PDF holds something that its pages do not show. Copies leave it out. */
+  readonly hasUnseenContent?: boolean;
   /** The file is the stamped copy of an instrument that a restore has lost */
   readonly lost?: {
     readonly number: string;

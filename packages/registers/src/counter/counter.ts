@@ -49,7 +49,7 @@ import { createRedrawnScans } from "./redrawn-scans.ts";
 import { type PaperKind, type PaperRequest, renderPaper, renderPublicPage } from "./render-paper.ts";
 import { rescanInstrument } from "./rescan-instrument.ts";
 import { createScanMemory, type RecordChanges } from "./scan-memory.ts";
-import { createScanStore } from "./scan-store.ts";
+import { createScanStore, type Scan } from "./scan-store.ts";
 import { releaseImage, shieldNames } from "./shield-instrument.ts";
 import { createStoredScans, type StoredScans } from "./stored-scans.ts";
 
@@ -148,6 +148,13 @@ export function createCounter(
 
   const loadScan = ({ register, clerk }: CounterContext, id: Hash) => scans.load(register, id, clerk, staffWorker);
 
+  /** A scan gets no number unless its copy can be made. */
+  async function loadCopyableScan(counter: CounterContext, id: Hash): Promise<Scan> {
+    const scan = await loadScan(counter, id);
+    await redrawnScans.rebuild(id, scan, staffWorker);
+    return scan;
+  }
+
   /** Draws something of a record, for whoever may have that kind of paper. */
   async function drawRecord(
     request: CounterRequest,
@@ -214,9 +221,15 @@ export function createCounter(
           const answer = await receive().catch(fallbackIf(isForeign, undefined));
           if (answer !== undefined) return answer;
         }
-        const { id, pages, saltedHash } = await store(file);
+        const { id, saltedHash, ...scan } = await store(file);
+        const { hasUnseenContent } = await redrawnScans.rebuild(id, scan, staffWorker);
         const number = await findScanOwner(context, register, saltedHash);
-        return { scan: id, pages, ...(number !== undefined && { number }) };
+        return {
+          scan: id,
+          pages: scan.pages,
+          ...(number !== undefined && { number }),
+          ...(hasUnseenContent && { hasUnseenContent }),
+        };
       }),
     renderPage: (request, scan, page, turns) =>
       asStaff(request, async (counter) => {
@@ -227,7 +240,7 @@ export function createCounter(
       }),
     recordInstrument: (request, instrument) =>
       asStaff(request, async (counter) => {
-        const scan = await loadScan(counter, instrument.scan);
+        const scan = await loadCopyableScan(counter, instrument.scan);
         const { lostTicket } = instrument;
         return lostTicket === undefined
           ? recordInstrument(counter, instrument, scan)
@@ -238,7 +251,7 @@ export function createCounter(
       asStaff(request, (counter) => correctIndex(counter, number, correction)),
     rescan: (request, number, rescan) =>
       asStaff(request, async (counter) =>
-        rescanInstrument(counter, number, rescan, await loadScan(counter, rescan.scan)),
+        rescanInstrument(counter, number, rescan, await loadCopyableScan(counter, rescan.scan)),
       ),
     correctFee: (request, number, correction) => asStaff(request, (counter) => correctFee(counter, number, correction)),
     listVersions: (request, number) =>

@@ -77,7 +77,7 @@ test("papers", async (t) => {
       notary: { origin: "notary.example", proofFile: notary.proofFile, signPdf: async () => signed },
       pdfWorker: { run },
       scans: { load },
-      redrawnScans: { redraw },
+      redrawnScans: { redraw, rebuild: async () => ({ pdf: testPdf("Shown") }) },
       ...change,
     } as unknown as PaperRequest;
     return { order, stamps, slips, readers };

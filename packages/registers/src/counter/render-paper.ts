@@ -10,7 +10,7 @@ import { logSubjectOf } from "@attestry/core/register";
 import type { Notary } from "@attestry/notary/internal/notary";
 import { withTranslation } from "@attestry/notary/internal/pdf";
 import { type CertificateLanguage, officeLanguage } from "@attestry/notary/internal/pdf-text";
-import { createScanError, type ParsedScan } from "@attestry/notary/internal/scans";
+import { createScanError, createUndrawableError, isUndrawable, type ParsedScan } from "@attestry/notary/internal/scans";
 import { parseStoredJson } from "@attestry/platform/internal/system";
 import { publicVoidSubjects, revokeAsVoid } from "../records/voiding-order.ts";
 import { findCopySources } from "./copy-sources.ts";
@@ -58,8 +58,14 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
       describeReceipt({ ...asRecorded, language }, request.versions, parties);
     return pdfWorker.run("paper", withTranslation(request.language, describe));
   }
-  const { scan, receivedScan, hiddenAreas, redraw } = await loadRecordedScan(request, kind);
+  const recordedScan = await loadRecordedScan(request, kind);
+  const { scanId, receivedScan, hiddenAreas } = recordedScan;
   const isRedacted = hiddenAreas.length > 0;
+  const shown = isRedacted ? undefined : await rebuildRecordedScan(request, recordedScan);
+  const scan = await drawAsRecorded(request, {
+    ...recordedScan,
+    receivedScan: { ...receivedScan, ...(shown && { pdf: shown.pdf }) },
+  });
   const marks = [
     ...describeRescan(request, request.versions),
     ...(request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, officeLanguage)]),
@@ -82,8 +88,10 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
     const stampedPdf = await pdfWorker.run("stamp", pdf, { ...endorsement, recording }, certificate);
     return stampedPdf && { stampedPdf, recording };
   };
-  const { stampedPdf, recording } =
-    (isRedacted ? undefined : await stamp(scan.pdf)) ?? (await stamp(await redraw())) ?? {};
+  // The filer gets back the very file that was handed in, if that file holds nothing but its pages.
+  const original =
+    kind === "stamped" && shown?.isOriginalBare && (await arrangeAsRecorded(request, scanId, receivedScan));
+  const { stampedPdf, recording } = (original && (await stamp(original.pdf))) || (await stamp(scan.pdf)) || {};
   if (stampedPdf === undefined) throw createScanError("damaged");
   const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(stampedPdf);
@@ -112,19 +120,16 @@ function describeRecording(request: PaperRequest, scanLength: number): Uint8Arra
 
 /** A page of the certified copy as a PNG, without its stamp. Nothing is issued. @throws as `renderPaper` */
 export async function renderPublicPage(request: PaperRequest, page: number): Promise<Uint8Array> {
-  const { scan, hiddenAreas, redraw } = await loadRecordedScan(request, "certified");
-  const png = await request.pdfWorker.run("picture", hiddenAreas.length > 0 ? await redraw() : scan.pdf, page);
+  const { pdf } = await drawAsRecorded(request, await loadRecordedScan(request, "certified"));
+  const png = await request.pdfWorker.run("picture", pdf, page);
   if (png === undefined) throw new AttestryError("NOT_FOUND", `${request.number} has no page ${page}.`);
   return png;
 }
 
 interface RecordedScan {
+  readonly scanId: string;
   readonly receivedScan: ParsedScan;
-  /** Its pages as they were recorded. Nothing in them is black yet. */
-  readonly scan: ParsedScan;
   readonly hiddenAreas: readonly HiddenArea[];
-  /** Those pages as pictures, with the hidden areas black. */
-  redraw(): Promise<Uint8Array>;
 }
 
 async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise<RecordedScan> {
@@ -134,9 +139,27 @@ async function loadRecordedScan(request: PaperRequest, kind: PaperKind): Promise
     throw new AttestryError("NOT_FOUND", `The index has no image of ${number}. Ask the agency for a copy.`);
   const hiddenAreas = kind === "certified" ? hiddenAreasOf(request) : [];
   const receivedScan = await request.scans.load(register, scanId, request.clerk, pdfWorker, number);
+  return { scanId, receivedScan, hiddenAreas };
+}
+
+function rebuildRecordedScan(
+  { redrawnScans, pdfWorker, number }: PaperRequest,
+  { scanId, receivedScan }: RecordedScan,
+) {
+  return redrawnScans.rebuild(scanId, receivedScan, pdfWorker).catch((error: unknown) => {
+    throw isUndrawable(error) ? createUndrawableError(number, error) : error;
+  });
+}
+
+/** The pages as they were recorded. With hidden areas, they are pictures in which those areas are black. */
+async function drawAsRecorded(
+  request: PaperRequest,
+  { scanId, receivedScan, hiddenAreas }: RecordedScan,
+): Promise<ParsedScan> {
   const scan = await arrangeAsRecorded(request, scanId, receivedScan);
-  const redraw = () => redrawScan(request, `${scanId} ${fieldValues["counter-pages"]}`, scan, hiddenAreas);
-  return { receivedScan, scan, hiddenAreas, redraw };
+  if (hiddenAreas.length === 0) return scan;
+  const key = `${scanId} ${request.fieldValues["counter-pages"]}`;
+  return { ...scan, pdf: await redrawScan(request, key, scan, hiddenAreas) };
 }
 
 /** @param key names the scan and its pages within the record */

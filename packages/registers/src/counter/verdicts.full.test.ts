@@ -147,7 +147,7 @@ test("a recorded or copied paper", async (t) => {
   });
 
   for (const [form, more] of [
-    ["with the seal inside", {}],
+    ["whole", {}],
     ["as pictures", { hidden: [secretArea] }],
   ] as const)
     await t.test(`is revoked with its sealed original, if it was copied ${form}`, async () => {
@@ -155,23 +155,18 @@ test("a recorded or copied paper", async (t) => {
       const proof = await notarize(original);
       const permit = sealPdf(original, proof);
       const copy = await office.clerk.paper(await record(permit, more), "certified-copy");
-      const isNamed = "hidden" in more;
-      assert.equal(Buffer.from(copy).includes(Buffer.from(permit)), !isNamed);
       assert.equal((await judge(copy)).verdict, "verified");
       await revoke(proof);
       const report = await judge(copy);
       assert.equal(report.verdict, "revoked");
-      assert.match(
-        report.summary,
-        new RegExp(`^This PDF ${isNamed ? "is a copy of" : "contains"} the sealed record permit 7`),
-      );
+      assert.match(report.summary, /^This PDF is a copy of the sealed record permit 7/);
       assert.equal((await judge(permit)).verdict, "revoked");
       const offline = await judge(copy, { isOffline: true });
-      assert.deepEqual([offline.verdict, offline.unchecked], ["verified", isNamed ? ["source"] : undefined]);
+      assert.deepEqual([offline.verdict, offline.unchecked], ["verified", ["source"]]);
     });
 
   for (const [form, more] of [
-    ["with the seal inside", {}],
+    ["whole", {}],
     ["as pictures", { hidden: [secretArea] }],
   ] as const)
     await t.test(`is revoked with the signer's entry of the whole sealed file, if it was copied ${form}`, async () => {
@@ -184,7 +179,7 @@ test("a recorded or copied paper", async (t) => {
       assert.deepEqual([(await judge(permit)).verdict, (await judge(copy)).verdict], ["revoked", "revoked"]);
     });
 
-  await t.test("has only its own seal, if it is made of pictures", async () => {
+  await t.test("has only its own seal", async () => {
     const original = await paper("Permit, with a hidden area", "secret");
     const permit = sealPdf(original, await notarize(original));
     const copyOf = async (file: Uint8Array, more = {}) =>
@@ -194,7 +189,7 @@ test("a recorded or copied paper", async (t) => {
     const plainCopy = await copyOf(await paper("Never sealed", "secret"), { hidden: [secretArea] });
     const other = await paper("Permit, with its seal inside");
     const wholeCopy = await copyOf(sealPdf(other, await notarize(other)));
-    assert.deepEqual([copy, plainCopy, wholeCopy].map(sealCount), [1, 1, 2]);
+    assert.deepEqual([copy, plainCopy, wholeCopy].map(sealCount), [1, 1, 1]);
     for (const file of [copy, await copyOf(copy)]) {
       const { verdict, unchecked, seals = [] } = await judge(file);
       assert.deepEqual([verdict, unchecked], ["verified", undefined]);

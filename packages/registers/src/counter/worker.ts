@@ -8,7 +8,15 @@ import {
   type Endorsement,
   stampEndorsement,
 } from "@attestry/notary/internal/pdf";
-import { countPages, redrawPage, renderPagePng } from "@attestry/notary/internal/render-pages";
+import {
+  addPictures,
+  countPages,
+  drawPage,
+  rebuildPdf,
+  redrawPage,
+  renderPagePng,
+  surveyPages,
+} from "@attestry/notary/internal/pdf-pages";
 import {
   arrangePages,
   convertTiffsToPdf,
@@ -37,7 +45,7 @@ const jobs = {
     const tiffs = listTiffs(file);
     return tiffs ? convertTiffsToPdf(tiffs) : { pdf: file, pages: await countPages(file), hasSeparatePages: false };
   },
-  /** Draws nothing, so it also counts pages that cannot be drawn. */
+  /** Decodes no TIFF, so it also counts a TIFF's pages that cannot be drawn. */
   async countPages(file: Uint8Array): Promise<number> {
     const tiffs = listTiffs(file);
     if (tiffs === undefined) return countPages(file);
@@ -49,6 +57,10 @@ const jobs = {
   arrangePages,
   redrawPage,
   replacePages,
+  surveyPages,
+  rebuildPdf,
+  drawPage,
+  addPictures,
   /** Undefined for a file that can be shown but not added to, such as a signed one. It must be redrawn first. */
   stamp(pdf: Uint8Array, endorsement: Endorsement, certificate?: CopyCertificate): Uint8Array | undefined {
     try {

@@ -102,6 +102,9 @@ export const scanResponse = defineResource("ScanAnswer", "A scan that the counte
   scan: hashSchema,
   pages: positiveIntSchema,
   number: optionalText("The instrument that it is recorded as already"),
+  hasUnseenContent: Type.Optional(
+    Type.Boolean({ description: "The PDF holds something that its pages do not show. Copies leave it out." }),
+  ),
   lost: Type.Optional(
     Type.Object(
       {

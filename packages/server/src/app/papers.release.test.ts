@@ -208,11 +208,16 @@ test("papers", { skip: noScanner || noTagReader }, async (t) => {
     );
   });
 
-  await t.test("a page with a comment, which would not shrink along, is copied as a picture", async () => {
-    const doc = new PDFDocument().text("LEASE").note(72, 72, 20, 20, "A comment");
-    const { number } = await record(await finishDocument(doc), "lease", "OAK", "BIRCH");
-    assert.doesNotMatch(textOf(await stranger.paper(number, "certified-copy")), /LEASE/);
-  });
+  await t.test(
+    "a page with a comment, which would not shrink along, is copied as a picture with its words",
+    async () => {
+      const doc = new PDFDocument().text("LEASE").note(72, 72, 20, 20, "A comment");
+      const { number } = await record(await finishDocument(doc), "lease", "OAK", "BIRCH");
+      const copy = await stranger.paper(number, "certified-copy");
+      assert.match(checkTags(copy), /LEASE/);
+      assert.ok(!Buffer.from(copy).includes("A comment"));
+    },
+  );
 
   await t.test("a visitor cannot choose the site that a sealed copy leads to", async () => {
     const url = `${server.url}/v1/registers/instruments/records/${deed}/certified-copy`;

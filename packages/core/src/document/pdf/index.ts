@@ -2,8 +2,9 @@
 export { addressKey } from "./find-addresses.ts";
 export { damagedPdfError } from "./pdf-errors.ts";
 export { firstPage, type PdfNode, type PdfObjects, type PdfPage, pagesOf } from "./pdf-pages.ts";
-export { checkPdfOpens, createPdfReader } from "./pdf-reader.ts";
+export { checkPdfOpens, createPdfReader, type PdfReader } from "./pdf-reader.ts";
 export {
+  decodePdfBytes,
   decodePdfText,
   dictionaryOf,
   encodePdfValue,
@@ -11,4 +12,7 @@ export {
   type PdfDictionary,
   type PdfReference,
   type PdfValue,
+  parsePdfValue,
+  readToken,
+  skipSpace,
 } from "./pdf-syntax.ts";

@@ -38,6 +38,13 @@ const escapes: Readonly<Record<string, string>> = { n: "\n", r: "\r", t: "\t", b
 /** The text of a string (§7.3.4, §7.9.2.2); empty for any other value. */
 export function decodePdfText(value: PdfValue | undefined): string {
   if (typeof value !== "string" || !/^[(<]/.test(value)) return "";
+  const bytes = decodePdfBytes(value);
+  if (bytes[0] === 0xfe) return new TextDecoder("utf-16be").decode(bytes);
+  return new TextDecoder(bytes[0] === 0xef ? "utf-8" : "latin1").decode(bytes);
+}
+
+/** The bytes of a string, from its source text. */
+export function decodePdfBytes(value: string): Uint8Array {
   const inner = value.slice(1, -1);
   const digits = inner.replaceAll(/[^0-9a-f]/gi, "").toLowerCase();
   const unescaped = inner.replaceAll(
@@ -47,11 +54,9 @@ export function decodePdfText(value: PdfValue | undefined): string {
         ? (escapes[escapedCharacter] ?? escapedCharacter)
         : String.fromCharCode(Number.parseInt(octal, 8)),
   );
-  const bytes = value.startsWith("<")
+  return value.startsWith("<")
     ? decodeHex(digits.length % 2 === 0 ? digits : `${digits}0`)
     : Uint8Array.from(unescaped, (character) => character.charCodeAt(0));
-  if (bytes[0] === 0xfe) return new TextDecoder("utf-16be").decode(bytes);
-  return new TextDecoder(bytes[0] === 0xef ? "utf-8" : "latin1").decode(bytes);
 }
 
 export function isReference(value: PdfValue | undefined): value is PdfReference {

@@ -29,8 +29,8 @@ const textSize = 9;
 const minCoverScale = 0.9;
 
 /**
- * As `stampEndorsement`, but each page keeps its size: its content shrinks to make room. Undefined also for a file with
- * content that would not shrink along.
+ * As `stampEndorsement`, but each page keeps its size: its content shrinks to make room.
+ * @param pdf one that we built, since annotations and patterns would not shrink along (ISO 32000-1 §8.7.2, §12.5.2)
  * @throws USAGE_FILE
  */
 export function certifyCopy(
@@ -39,11 +39,10 @@ export function certifyCopy(
   { cover, footersByPage }: CopyCertificate,
 ): Uint8Array | undefined {
   const editor = openForStamping(pdf);
-  const pages = editor && [...pagesOf(editor)];
-  if (editor === undefined || !pages?.every((page) => canShrink(editor, page))) return undefined;
+  if (editor === undefined) return undefined;
+  const pages = [...pagesOf(editor)];
   const originalBoxes = pages.map((page) => visibleBoxOf(editor, page));
   const coverBox = coverBoxFor(visibleBoxOf(editor, firstPage(editor)));
-  for (const page of pages) editor.set(page, "/Annots", []); // links, which would stay where their text was
   const tree = openStructureTree(editor);
   addStamps(editor, tree, endorsement);
   for (const [index, page] of [...pagesOf(editor)].entries()) {
@@ -54,17 +53,6 @@ export function certifyCopy(
   tree.finish();
   editor.save();
   return Buffer.concat(editor.chunks);
-}
-
-/** Annotations and patterns are placed on the page itself, whatever its content's scale (ISO 32000-1 §8.7.2, §12.5.2). */
-function canShrink(pdf: PdfEditor, page: PdfPage): boolean {
-  const resources = page.inheritedAttribute("/Resources");
-  const patterns = resources instanceof Map ? pdf.resolve(resources.get("/Pattern")) : undefined;
-  const annotations = pdf.resolve(page.entries.get("/Annots"));
-  const hasOnlyLinks = (Array.isArray(annotations) ? annotations : [])
-    .map((annotation) => pdf.resolve(annotation))
-    .every((entries) => entries instanceof Map && entries.get("/Subtype") === "/Link" && !entries.has("/AP"));
-  return hasOnlyLinks && !(patterns instanceof Map && patterns.size > 0);
 }
 
 function addFooter(pdf: PdfEditor, page: PdfPage, text: string): void {

@@ -16,7 +16,6 @@ export interface Endorsement {
   readonly height: number;
   /** The lines on each page. */
   readonly linesByPage: readonly (readonly string[])[];
-  /** For a file without XMP metadata. One that has it keeps it, and so stays PDF/A. */
   readonly title?: string;
   /** The page that checks the paper. It is not printed, but a verifier finds it even in a rewritten copy. */
   readonly address?: string | undefined;
@@ -36,7 +35,7 @@ const leading = 12;
 
 /**
  * Returns the PDF, followed by a revision with the stamps. That has a random salt, so that the hash of the stamped file
- * confirms no guess at its content. A seal stays in the file, so that every verifier follows it. Undefined if a stamp
+ * confirms no guess at its content. Undefined if a stamp
  * would break a signature.
  * @throws USAGE_FILE
  */
@@ -46,7 +45,7 @@ export function stampEndorsement(pdf: Uint8Array, endorsement: Endorsement): Uin
   const tree = openStructureTree(editor);
   addStamps(editor, tree, endorsement);
   tree.finish();
-  if (endorsement.title !== undefined && !editor.catalog.entries.has("/Metadata")) setTitle(editor, endorsement.title);
+  if (endorsement.title !== undefined) setTitle(editor, endorsement.title);
   editor.save();
   return Buffer.concat(editor.chunks);
 }

@@ -47,7 +47,8 @@ export function hasAdditions(pdf: Uint8Array, { signer, address }: Additions, fr
 /**
  * Returns the PDF, byte for byte, followed by the additions. Call `checkSealable` first: a PDF with a certification
  * signature must not be signed again.
- * @throws USAGE_FILE with the reason `damaged`, `encrypted`, `no_room` or `breaks_signature`; as `PdfSigner.sign`
+ * @throws USAGE_FILE with the reason `damaged`, `encrypted`, `no_room`, `dynamic_form`, `portfolio` or
+ *   `breaks_signature`; as `PdfSigner.sign`
  */
 export async function addToPdf(
   pdf: Uint8Array,

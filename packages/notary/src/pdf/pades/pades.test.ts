@@ -25,6 +25,7 @@ import {
   startCertificateAuthority,
 } from "../../../../platform/test-kit/certificate-authority.ts";
 import { upgradeAuthorityRoot } from "../../../../server/src/app/upgrade/tsa-root.ts";
+import { createDeed } from "../../../test-kit/hiding-places.ts";
 import { checkedSigner, signaturesOf } from "../../../test-kit/pdf-signatures.ts";
 import { day, now, testSigner } from "../../../test-kit/tsa.ts";
 import {
@@ -213,6 +214,14 @@ test("the strip is as large in any unit, and lies where it uncovers no annotatio
   assert.equal(await boxOf(`${cropped}/UserUnit 0.5`), "[0 38.4 612 600]");
   assert.equal(await boxOf(`${cropped}/Annots[${note(150)}]`), "[0 200 612 680.8]");
   await assert.rejects(boxOf(`${cropped}/Annots[${note(150)}${note(620)}]`), { data: { reason: "no_room" } });
+});
+
+test("no address is printed on the placeholder of a dynamic form or a portfolio", async () => {
+  for (const [reason, catalog] of Object.entries({
+    dynamic_form: "/NeedsRendering true",
+    portfolio: "/Collection<<>>",
+  }))
+    await assert.rejects(addToPdf(createDeed({ catalog }), { address }), { data: { reason } });
 });
 
 test("annotations inside a page's list become objects before the first signature; after it they forbid another", async () => {

@@ -1,7 +1,9 @@
 /** Prints an address and its QR code on a strip that is added to the first page. */
+import { AttestryError } from "@attestry/core";
 import { addressKey, firstPage } from "@attestry/core/internal/pdf";
 import { encode } from "uqr";
 import { addStrip, formatNumbers } from "./page-strip.ts";
+import { findPlaceholder } from "./pdf/find-placeholder.ts";
 import type { PdfEditor } from "./pdf/pdf-editor.ts";
 import { outlineText } from "./text-outline.ts";
 
@@ -13,6 +15,13 @@ const textSize = 9;
 
 /** Appends a revision. @param address ASCII @throws USAGE_FILE */
 export function printAddress(pdf: PdfEditor, address: string): void {
+  const placeholder = findPlaceholder(pdf);
+  if (placeholder !== undefined) {
+    const kind = placeholder === "portfolio" ? "portfolio" : "dynamic form";
+    const message = `It is a ${kind}, so its first page is only a placeholder. Print the document to a new PDF and seal that, or seal it without the address.`;
+    throw new AttestryError("USAGE_FILE", message, { data: { reason: placeholder } });
+  }
+
   const page = firstPage(pdf);
   const qr = encode(address, { ecc: "M", border: 0 }).data;
   const strip = addStrip(pdf, page, {

@@ -1,34 +1,9 @@
-/** Draws a PDF's pages as grey pixels, with PDFium: to look at, and to make a copy with parts blacked out. */
-import { readFileSync } from "node:fs";
+/** Draws a PDF's pages as pixels, with PDFium: to look at, and for the pages of a copy that must be pictures. */
 import { crc32, deflateSync } from "node:zlib";
 import type { HiddenArea } from "@attestry/core/client";
-import { type PDFiumDocument, PDFiumLibrary } from "@hyzyla/pdfium";
-import { compressGreyImage, type PicturePage } from "./picture-pdf.ts";
-import { createScanError, maxScanPages } from "./scan-error.ts";
-
-/** Named here, so that it is packed. */
-const wasmUrl = new URL(import.meta.resolve("@hyzyla/pdfium/pdfium.wasm"));
-let library: Promise<PDFiumLibrary> | undefined;
-
-async function withDocument<T>(pdf: Uint8Array, use: (document: PDFiumDocument) => T | Promise<T>): Promise<T> {
-  library ??= PDFiumLibrary.init({ wasmBinary: readFileSync(wasmUrl) });
-  const document = await (await library).loadDocument(pdf).catch((error: unknown) => {
-    throw createScanError(/password/i.test(String(error)) ? "encrypted" : "damaged", error);
-  });
-  try {
-    if (document.getPageCount() > maxScanPages) throw createScanError("too_large");
-    if (document.getPageCount() === 0) throw createScanError("damaged");
-    document.initializeFormFields();
-    return await use(document);
-  } finally {
-    document.destroy();
-  }
-}
-
-/** @throws MALFORMED_REQUEST */
-export function countPages(pdf: Uint8Array): Promise<number> {
-  return withDocument(pdf, (document) => document.getPageCount());
-}
+import type { PDFiumDocument } from "@hyzyla/pdfium";
+import { loadPage, withDocument } from "./pdfium.ts";
+import { compressGreyImage, type PdfImage, type PicturePage } from "./picture-pdf.ts";
 
 interface RenderedPage extends Pick<PicturePage, "width" | "height"> {
   readonly columns: number;
@@ -37,8 +12,8 @@ interface RenderedPage extends Pick<PicturePage, "width" | "height"> {
 }
 
 /** A large page gets fewer dots to the inch, so that it has no more pixels than four letter-size pages. */
-async function renderPage(document: PDFiumDocument, index: number, dpi: number): Promise<RenderedPage> {
-  const page = document.getPage(index);
+async function renderInColor(document: PDFiumDocument, index: number, dpi: number) {
+  const page = loadPage(document, index);
   const { originalWidth: width, originalHeight: height } = page.getOriginalSize();
   const scale = (dpi / 72) * Math.min(1, Math.sqrt((4 * 612 * 792) / (width * height)));
   const {
@@ -47,6 +22,11 @@ async function renderPage(document: PDFiumDocument, index: number, dpi: number):
     data,
   } = await page.render({ scale, colorSpace: "RGBA", renderFormFields: true, render: "bitmap" });
   page.close();
+  return { width, height, columns, rows, data };
+}
+
+async function renderPage(document: PDFiumDocument, index: number, dpi: number): Promise<RenderedPage> {
+  const { width, height, columns, rows, data } = await renderInColor(document, index, dpi);
   const grey = new Uint8Array(columns * rows);
   for (let offset = 0; offset < grey.length; offset++)
     grey[offset] =
@@ -89,6 +69,32 @@ export function renderPagePng(pdf: Uint8Array, page: number, turns = 0): Promise
       encodeChunk("IDAT", deflateSync(lines)),
       encodeChunk("IEND"),
     ]);
+  });
+}
+
+/** A picture of one page, in sixteen shades of each color, or of gray if it has no color. @param page from 1 */
+export function drawPage(pdf: Uint8Array, page: number): Promise<PdfImage> {
+  return withDocument(pdf, async (document) => {
+    const { columns, rows, data } = await renderInColor(document, page - 1, 200);
+    let hasColor = false;
+    for (let at = 0; at < data.length && !hasColor; at += 4)
+      hasColor =
+        Math.abs((data[at] as number) - (data[at + 1] as number)) +
+          Math.abs((data[at + 1] as number) - (data[at + 2] as number)) >
+        40;
+
+    const components = hasColor ? 3 : 1;
+    const rowBytes = Math.ceil((columns * components) / 2);
+    const samples = new Uint8Array(rowBytes * rows);
+    for (let row = 0; row < rows; row++)
+      for (let column = 0, half = 2 * row * rowBytes; column < columns; column++)
+        for (let component = 0; component < components; component++, half++) {
+          const shade = (((data[4 * (row * columns + column) + component] as number) + 8) / 17) | 0;
+          samples[half >> 1] = (samples[half >> 1] as number) | (half & 1 ? shade : shade << 4);
+        }
+
+    const encoding = { Filter: "FlateDecode", BitsPerComponent: 4, ColorSpace: hasColor ? "DeviceRGB" : "DeviceGray" };
+    return { width: columns, height: rows, encoding, data: deflateSync(samples) };
   });
 }
 

@@ -40,6 +40,8 @@ export const words = {
     text: "You removed pages or blacked out areas on the earlier scan. Do that again on this one before you record it.",
     done: "I have checked this scan",
   },
+  unseenContent:
+    "This PDF holds more than its pages show, such as an attachment, a comment, hidden text or an earlier version. Copies have only the pages that you see here. If the filer wants anything else recorded, ask for it as pages.",
   scanSummary: (name: string, pages: number): string => `${name}: ${pages === 1 ? "1 page" : `${pages} pages`}`,
   choose: "Choose…",
   noChange: "No change",
@@ -161,7 +163,11 @@ export const words = {
       "This register follows your agency’s own system, which gives out the numbers. Record the document there. To shield a name or make a copy, search for the document.",
     no_counter: "This register has no recording desk. Its profile needs a stamp and fees.",
     not_scan: "This is neither a PDF nor a TIFF. Scan the document to one of these.",
-    damaged: "The file is damaged or incomplete. Scan the document again.",
+    damaged: "The file is damaged or incomplete. Scan the document again, or ask for a new PDF.",
+    dynamic_form:
+      "This is a dynamic form, and its page only asks for another viewer. Ask the filer to open it in Adobe Acrobat Reader, and print it to a new PDF or on paper.",
+    portfolio:
+      "This is a PDF portfolio, and its page is only a cover sheet. Ask the filer to open it in Adobe Acrobat Reader, and save each document in it as a separate PDF.",
     undrawable:
       "The stored image cannot be displayed in full, so it cannot be shown or copied. The agency keeps the file as it was received. Ask the agency to scan the document again.",
     encrypted: "The file is locked with a password. Ask for a copy without one.",

@@ -220,6 +220,9 @@ export const words = {
       not_scan: "This file is not a PDF or a scan, so its pages cannot be shown. You can download it.",
       damaged: "This file is damaged, so its pages cannot be shown. You can download it.",
       encrypted: "This file is locked with a password, so its pages cannot be shown. You can download it.",
+      dynamic_form: "This is a dynamic form, whose page is only a placeholder. Download it, and print it to a new PDF.",
+      portfolio:
+        "This is a PDF portfolio, whose page is only a cover sheet. Download it, and save each document in it.",
       encoding: "The pages of this kind of scan cannot be shown. You can download it.",
       too_large: "This file is too large, or has too many pages, to be shown. You can download it.",
     },

@@ -35,6 +35,8 @@ export const words: typeof en = {
     text: "Quitó páginas o tachó zonas en el escaneo anterior. Hágalo de nuevo en este antes de inscribirlo.",
     done: "Ya revisé este escaneo",
   },
+  unseenContent:
+    "Este PDF contiene más de lo que muestran sus páginas, como un archivo adjunto, un comentario, texto oculto o una versión anterior. Las copias solo tienen las páginas que ve aquí. Si quien lo presenta quiere inscribir algo más, pídaselo en forma de páginas.",
   scanSummary: (name: string, pages: number): string => `${name}: ${pages === 1 ? "1 página" : `${pages} páginas`}`,
   choose: "Elija…",
   noChange: "Sin cambio",
@@ -158,6 +160,10 @@ export const words: typeof en = {
     no_counter: "Este registro no tiene ventanilla. Su perfil necesita un sello y cuotas.",
     not_scan: "No es un PDF ni un TIFF. Escanee el documento en uno de estos formatos.",
     damaged: "El archivo está dañado o incompleto. Escanee el documento de nuevo.",
+    dynamic_form:
+      "Es un formulario dinámico, y su página solo pide otro visor. Pida a quien lo presenta que lo abra en Adobe Acrobat Reader y lo imprima en un PDF nuevo o en papel.",
+    portfolio:
+      "Es una cartera PDF, y su página es solo una portada. Pida a quien la presenta que la abra en Adobe Acrobat Reader y guarde cada documento como un PDF aparte.",
     undrawable:
       "La imagen guardada no se puede reproducir completa, por lo que no se muestra ni se copia. La agencia conserva el archivo tal como llegó. Pida a la agencia que escanee el documento de nuevo.",
     encrypted: "El archivo tiene contraseña. Pida una copia sin ella.",

@@ -219,6 +219,9 @@ export const words: typeof en = {
     show: "Mostrar aquí",
     redact: "Ocultar partes",
     paperFaults: {
+      dynamic_form: "Es un formulario dinámico, cuya página es solo un aviso. Descárguelo e imprímalo en un PDF nuevo.",
+      portfolio:
+        "Es una cartera PDF, cuya página es solo una portada. Descárguela y guarde cada documento que contiene.",
       not_scan: "Este archivo no es un PDF ni un escaneo, así que no se pueden mostrar sus páginas. Puede descargarlo.",
       damaged: "Este archivo está dañado, así que no se pueden mostrar sus páginas. Puede descargarlo.",
       encrypted: "Este archivo tiene contraseña, así que no se pueden mostrar sus páginas. Puede descargarlo.",

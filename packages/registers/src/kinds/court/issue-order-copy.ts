@@ -1,5 +1,5 @@
 /**
- * The certified copy of a court's order: the judge's own document behind a certificate. Its entry in the log names no
+ * The certified copy of a court's order: the pages of the judge's document behind a certificate. Its entry in the log names no
  * record, and no later step supersedes it. So the log shows nothing of the order, and an extension does not make the
  * copy look void. Only the register says whether the order holds.
  */
@@ -12,10 +12,9 @@ import { withTranslation } from "@attestry/notary/internal/pdf";
 import { type CertificateLanguage, officeLanguage } from "@attestry/notary/internal/pdf-text";
 import { createScanError } from "@attestry/notary/internal/scans";
 import { type DocumentVault, documentsOf, readDocument } from "../../applications/application-documents.ts";
-import { findCopySources } from "../../counter/copy-sources.ts";
 import { portalLinkOf } from "../../counter/paper-input.ts";
 import type { PdfWorker } from "../../counter/pdf-worker.ts";
-import { drawPages } from "../../counter/redrawn-scans.ts";
+import { rebuildScan } from "../../counter/redrawn-scans.ts";
 import type { PaperNotary } from "../../counter/render-paper.ts";
 import { correctHistory } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
@@ -88,12 +87,7 @@ export async function issueOrderCopy(deps: OrderCopyDeps, request: OrderCopyRequ
   const cover = withTranslation(request.language, (language) => describeIn(language).cover);
   const { footersByPage } = describeIn(officeLanguage);
   const certificate = { cover: await pdfWorker.run("paper", cover), footersByPage };
-  const certify = (pdf: Uint8Array) => pdfWorker.run("stamp", pdf, noStamp, certificate);
-  // The pages are drawn anew if the judge has signed the file digitally, since nothing can then be added to the file.
-  // The pages of a sealed PDF are drawn anew too, since the copy's statement would otherwise have to name that PDF's
-  // entry.
-  const hasSeal = findCopySources(scan.pdf, notary.origin).length > 0;
-  const copy = (hasSeal ? undefined : await certify(scan.pdf)) ?? (await certify(await drawPages(scan, [], pdfWorker)));
+  const copy = await pdfWorker.run("stamp", (await rebuildScan(scan, pdfWorker)).pdf, noStamp, certificate);
   if (copy === undefined) throw createScanError("damaged");
   const signedPdf = await notary.signPdf(copy);
   const digest = sha256(signedPdf);

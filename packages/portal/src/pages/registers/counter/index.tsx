@@ -10,6 +10,7 @@ import { useEffect, useRef, useState } from "preact/hooks";
 import { fetchCounterState } from "../../../counter-state.ts";
 import { deleteDraft } from "../../../drafts/draft-store.ts";
 import type { PageProps } from "../../../page-props.ts";
+import { Alert } from "../../../parts/alert.tsx";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
@@ -93,6 +94,7 @@ function Counter({ words, context: loadedContext }: CounterViewProps): VNode {
       )}
       <p role="status">{busy ? words.reading : scan && words.scanSummary(scan.name, scan.pages)}</p>
       <CounterError words={words} error={error} />
+      {scan?.hasUnseenContent && <Alert tone="info" isSlim text={words.unseenContent} />}
       {scan?.lost && <LostInstrumentNotice words={words.lost.counter} lost={scan.lost} />}
       {scan && (
         <RecordForm

@@ -3,6 +3,7 @@ import type { ScanAnswer } from "@attestry/core/client";
 import { maxScanBytes } from "@attestry/core/internal/counter-client";
 import type { VNode } from "preact";
 import { useRef, useState } from "preact/hooks";
+import { Alert } from "../../../parts/alert.tsx";
 import { SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
@@ -64,6 +65,7 @@ export function RescanForm({ words, context, record, fieldValues, onChanged }: A
           onFiles={([file]) => void run(() => upload(file as File))}
         />
       )}
+      {scan?.hasUnseenContent && <Alert tone="info" isSlim text={words.unseenContent} />}
       {scan && (
         <form onSubmit={submit}>
           <ScanPages

@@ -1,0 +1,133 @@
+/** Reads a page's words and their places from PDFium. */
+import type { Box } from "../pades/page-strip.ts";
+import { call, readDoubles, readFloats, toCString } from "../scan/pdfium.ts";
+import { cornersOf, emptyBox, extendBox } from "./page-canvas.ts";
+import type { PlacedWord } from "./text-layer.ts";
+
+export interface Letter {
+  readonly text: string;
+  /** PDFium's handle of the text object that has it. */
+  readonly object: number;
+  /** Around its strokes. */
+  readonly box: Box;
+  /** Its width, by the height of its line. */
+  readonly cell: Box;
+  /** The height of its line, in points. */
+  readonly size: number;
+  /** The direction of its line, in radians. */
+  readonly angle: number;
+  /** False for invisible text (ISO 32000-1 §9.3.6). */
+  readonly isPainted: boolean;
+  /** False for punctuation, which may vanish in a ruled line, and for a letter of a font that PDFium lacks. */
+  readonly isTested: boolean;
+}
+
+export interface PageObjects {
+  /** PDFium's handles. */
+  readonly texts: readonly number[];
+  /** The sum of the pictures' areas, in square points. */
+  readonly pictureArea: number;
+}
+
+const [textType, imageType, formType] = [1, 3, 5];
+const invisibleMode = 3;
+/** Points. A letter as thin as this may be drawn a pixel beside its box. */
+const thinStroke = 1.5;
+
+function areaScaleOf(object: number): number {
+  const [a = 0, b = 0, c = 0, d = 0] = readFloats(6, (at) => call("FPDFPageObj_GetMatrix", object, at));
+  return Math.abs(a * d - b * c);
+}
+
+/** Also those within forms. */
+export function listObjects(page: number): PageObjects {
+  const texts: number[] = [];
+  let pictureArea = 0;
+  function visit(container: "FPDFPage" | "FPDFFormObj", parent: number, scale: number): void {
+    for (let index = 0, count = call(`${container}_CountObjects`, parent); index < count; index++) {
+      const object = call(`${container}_GetObject`, parent, index);
+      const type = call("FPDFPageObj_GetType", object);
+      if (type === textType) texts.push(object);
+      else if (type === imageType) pictureArea += scale * areaScaleOf(object);
+      else if (type === formType) visit("FPDFFormObj", object, scale * areaScaleOf(object));
+    }
+  }
+  visit("FPDFPage", page, 1);
+  return { texts, pictureArea };
+}
+
+/** @returns `hasStrayText` if PDFium skips some text, since it has no size */
+export function readWords(page: number, texts: readonly number[]): { words: Letter[][]; hasStrayText: boolean } {
+  // A mark can replace an object's letters by any other text.
+  for (const object of texts)
+    for (let marks = call("FPDFPageObj_CountMarks", object); marks > 0; marks--) {
+      const mark = call("FPDFPageObj_GetMark", object, marks - 1);
+      call("FPDFPageObjMark_RemoveParam", object, mark, toCString("ActualText"));
+    }
+
+  const textPage = call("FPDFText_LoadPage", page);
+  const words: Letter[][] = [[]];
+  for (let index = 0, count = call("FPDFText_CountChars", textPage); index < count; index++) {
+    const letter = readLetter(textPage, index);
+    const word = words.at(-1) as Letter[];
+    const previous = word.at(-1);
+    if (letter === undefined) words.push([]);
+    else if (previous === undefined || continuesWord(previous, letter)) word.push(letter);
+    else words.push([letter]);
+  }
+  call("FPDFText_ClosePage", textPage);
+
+  const read = new Set(words.flat().map(({ object }) => object));
+  const hasStrayText = texts.some((object) => !read.has(object) && areaScaleOf(object) < 1e-8);
+  return { words: words.filter((word) => word.length > 0), hasStrayText };
+}
+
+function continuesWord(previous: Letter, letter: Letter): boolean {
+  const distance = Math.hypot(letter.cell[0] - previous.cell[0], letter.cell[1] - previous.cell[1]);
+  return letter.isPainted === previous.isPainted && distance <= 2 * letter.size;
+}
+
+/** Undefined for white space. */
+function readLetter(textPage: number, index: number): Letter | undefined {
+  const code = call("FPDFText_GetUnicode", textPage, index);
+  const text =
+    call("FPDFText_IsHyphen", textPage, index) === 1 ? "-" : String.fromCodePoint(Math.min(code >>> 0, 0x10ffff));
+  const object = call("FPDFText_GetTextObject", textPage, index);
+  if (object === 0 || /\s/.test(text)) return undefined;
+
+  const [left = 0, right = 0, bottom = 0, top = 0] = readDoubles(4, (at) =>
+    call("FPDFText_GetCharBox", textPage, index, at, at + 8, at + 16, at + 24),
+  );
+  const [x1 = 0, y2 = 0, x2 = 0, y1 = 0] = readFloats(4, (at) => call("FPDFText_GetLooseCharBox", textPage, index, at));
+  const [a = 1, b = 0] = readFloats(6, (at) => call("FPDFText_GetMatrix", textPage, index, at));
+  const hasStrokes = right - left > 0.05 && top - bottom > 0.05;
+  const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && isEmbedded(object);
+  const [xMargin, yMargin] = [right - left, top - bottom].map((side) => (side < thinStroke ? thinStroke / 2 : 0)) as [
+    number,
+    number,
+  ];
+  return {
+    text,
+    object,
+    box: [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin],
+    cell: [x1, y1, x2, y2],
+    size: Math.abs(a) >= Math.abs(b) ? y2 - y1 : x2 - x1,
+    angle: Math.atan2(b, a),
+    isPainted: call("FPDFTextObj_GetTextRenderMode", object) !== invisibleMode,
+    isTested: isBlankGlyph || (hasStrokes && !/\p{P}/u.test(text)),
+  };
+}
+
+const isEmbedded = (object: number): boolean =>
+  call("FPDFFont_GetIsEmbedded", call("FPDFTextObj_GetFont", object)) === 1;
+
+/** Its letters are in the order in which they stand on the line, as readers expect of a script that runs leftward too. */
+export function toPlacedWord(word: readonly Letter[]): PlacedWord {
+  const angle = word[0]?.angle ?? 0;
+  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
+  const alongLine = (corners: readonly number[]): Box => extendBox(emptyBox, corners, [cos, -sin, sin, cos]);
+  const isLeftward = word.some(({ text }) => /[\p{sc=Arabic}\p{sc=Hebrew}]/u.test(text));
+  const letters = isLeftward ? word.toSorted((a, b) => alongLine(a.cell)[0] - alongLine(b.cell)[0]) : word;
+  const box = alongLine(word.flatMap(({ cell }) => cornersOf(cell)));
+  return { text: letters.map(({ text }) => text).join(""), angle, box };
+}

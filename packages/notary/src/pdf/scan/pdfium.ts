@@ -1,0 +1,93 @@
+/** Opens a PDF with PDFium, and reaches the parts of its C interface that `@hyzyla/pdfium` does not wrap. */
+import { readFileSync } from "node:fs";
+import { type PDFiumDocument, PDFiumLibrary, type PDFiumPage } from "@hyzyla/pdfium";
+import { createScanError, maxScanPages } from "./scan-error.ts";
+
+interface PdfiumModule {
+  readonly HEAPU8: Uint8Array;
+  readonly wasmExports: { malloc(size: number): number };
+  addFunction(callback: (...args: number[]) => number, signature: string): number;
+  removeFunction(pointer: number): void;
+  readonly [name: `_${string}`]: (...args: number[]) => number;
+}
+
+/** Named here, so that it is packed. */
+const wasmUrl = new URL(import.meta.resolve("@hyzyla/pdfium/pdfium.wasm"));
+let library: Promise<PDFiumLibrary> | undefined;
+let pdfium: PdfiumModule;
+/** Memory for the arguments and results of one call. */
+let scratch: number;
+
+async function loadLibrary(): Promise<PDFiumLibrary> {
+  const loaded = await PDFiumLibrary.init({ wasmBinary: readFileSync(wasmUrl) });
+  pdfium = loaded["module"];
+  scratch = pdfium.wasmExports.malloc(64);
+  return loaded;
+}
+
+/** @throws MALFORMED_REQUEST */
+export async function withDocument<T>(pdf: Uint8Array, use: (document: PDFiumDocument) => T | Promise<T>): Promise<T> {
+  library ??= loadLibrary();
+  const document = await (await library).loadDocument(pdf).catch((error: unknown) => {
+    throw createScanError(/password/i.test(String(error)) ? "encrypted" : "damaged", error);
+  });
+  try {
+    if (document.getPageCount() > maxScanPages) throw createScanError("too_large");
+    if (document.getPageCount() === 0) throw createScanError("damaged");
+    document.initializeFormFields();
+    return await use(document);
+  } finally {
+    document.destroy();
+  }
+}
+
+export const handleOf = (page: PDFiumPage): number => page["pageIdx"];
+
+/** @param index from 0 @throws MALFORMED_REQUEST */
+export function loadPage(document: PDFiumDocument, index: number): PDFiumPage {
+  const page = document.getPage(index);
+  const { originalWidth, originalHeight } = page.getOriginalSize();
+  if (handleOf(page) === 0 || !(originalWidth >= 1 && originalHeight >= 1)) throw createScanError("damaged");
+  return page;
+}
+
+/** Calls a function of PDFium's public headers. Only for use within `withDocument`. */
+export function call(name: string, ...args: number[]): number {
+  return (pdfium[`_${name}`] as PdfiumModule["_"])(...args);
+}
+
+/** Returns the numbers that a call writes to the address that it is given. */
+export function readFloats(count: number, write: (address: number) => unknown): number[] {
+  pdfium.HEAPU8.fill(0, scratch, scratch + 4 * count);
+  write(scratch);
+  return [...new Float32Array(pdfium.HEAPU8.buffer, scratch, count)];
+}
+
+/** As `readFloats`. */
+export function readDoubles(count: number, write: (address: number) => unknown): number[] {
+  pdfium.HEAPU8.fill(0, scratch, scratch + 8 * count);
+  write(scratch);
+  return [...new Float64Array(pdfium.HEAPU8.buffer, scratch, count)];
+}
+
+/** The address of a short ASCII string, until the next call of this module. */
+export function toCString(text: string): number {
+  pdfium.HEAPU8.set(Buffer.from(`${text}\0`), scratch);
+  return scratch;
+}
+
+const removeSecurity = 4;
+
+/** The document as PDFium reads it: repaired, decrypted, and in one revision. @throws MALFORMED_REQUEST */
+export function saveDocument(document: PDFiumDocument): Uint8Array {
+  const chunks: Uint8Array[] = [];
+  const write = pdfium.addFunction(
+    (_, data = 0, size = 0) => chunks.push(pdfium.HEAPU8.slice(data, data + size)),
+    "iiii",
+  );
+  new Int32Array(pdfium.HEAPU8.buffer, scratch, 2).set([1, write]); // an FPDF_FILEWRITE of version 1
+  const isSaved = call("FPDF_SaveAsCopy", document["documentIdx"], scratch, removeSecurity);
+  pdfium.removeFunction(write);
+  if (!isSaved) throw createScanError("damaged");
+  return Buffer.concat(chunks);
+}
