@@ -461,6 +461,7 @@ ALGORITHMS = {-7: 1, -9: 1, -35: 2, -51: 2, -8: 6, -19: 6}  # each with its COSE
 NOT_COVERED: dict[int | str, str] = {  # labels, in any header
     **dict.fromkeys([33, 34], "certificates"),
     **dict.fromkeys(["attestry/extract", -70001, -70006], "extracts from registers"),
+    **dict.fromkeys(["attestry/hidden", -70007], "papers of registers that are not public"),
     **dict.fromkeys(["attestry/recording", "attestry/frames", "attestry/redaction"], "recordings"),
     **dict.fromkeys(["attestry/recording-part", "attestry/frames-part"], "clips"),
     **dict.fromkeys([-65601, -65602, -65603, -65604, -65609], "recordings"),

@@ -10,8 +10,9 @@ export {
   copySubjects,
   voidSubject,
 } from "./statement/capacity.ts";
+export { encodeOpening, type HiddenClaims, openClaims } from "./statement/hidden-claims.ts";
 export { checkOperatorStatement, signOperatorStatement } from "./statement/operator-statement.ts";
-export { withListedMark } from "./statement/proof-file.ts";
+export { withListedMark, withOpening } from "./statement/proof-file.ts";
 export {
   type EndReason,
   endReasons,

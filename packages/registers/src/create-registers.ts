@@ -1,6 +1,6 @@
 /** Implements `RegisterOperations`: each runs in its own module, and its result passes through the viewer's `RegisterView`. */
 
-import { AttestryError } from "@attestry/core";
+import { AttestryError, encodeBase64 } from "@attestry/core";
 import type { CourtOrder } from "@attestry/core/client";
 import { checkProfile, expiredState, parseProfile } from "@attestry/core/internal/register";
 import {
@@ -44,13 +44,9 @@ import { readVisibility } from "./records/audience/read-visibility.ts";
 import { anonymousViewer, withParties, withRemovals } from "./records/audience/viewer.ts";
 import { holdsOffice } from "./records/audience/viewer-grants.ts";
 import { eraseValues } from "./records/erase-values.ts";
+import { findExtractByHash, findExtractOfVersion, unknownExtractError } from "./records/extracts/find-extract.ts";
 import { issueRecordCredential } from "./records/extracts/issue-credential.ts";
-import {
-  findExtractByHash,
-  findExtractOfVersion,
-  type IssueExtractOptions,
-  issueExtract,
-} from "./records/extracts/issue-extract.ts";
+import { type IssueExtractOptions, issueExtract } from "./records/extracts/issue-extract.ts";
 import { isCurrentCertificate } from "./records/lasting-papers.ts";
 import { findRegisterStaleReason } from "./records/ledger-staleness.ts";
 import { listLostNumbers } from "./records/lost-numbers.ts";
@@ -210,8 +206,8 @@ export function createRegisters(
     findStepsByDocument: (...query) => findStepsByDocument(context, ...query),
     listParcelInstruments: async (register, number, viewer) =>
       showParcelInstruments(withCachedSecrets(context), viewOf(register, viewer), number),
-    showStanding: (register, number, viewer, readScanHash) =>
-      showRecordStanding(context, viewOf(register, viewer), number, readScanHash),
+    showStanding: (query, viewer, readScanHash) =>
+      showRecordStanding(context, (register) => viewOf(register, viewer), query, readScanHash),
     findRecordNumbers: async (register, criterion, viewer) =>
       viewOf(register, viewer).readWholeRecords(async () => {
         if ("parcel" in criterion)
@@ -301,11 +297,13 @@ export function createRegisters(
     unfollow,
 
     async extractStatus(file, viewer) {
-      // These facts about the extract itself are in the public log anyway.
-      const issued = await findExtractByHash(context, notary, file);
-      const { register, number, version } = issued;
-      const record = (await reader.readRecord(register, number)) ?? throwError(recordNotFoundError(register, number));
-      return { ...issued, ...(await viewOf(register, viewer).showExtractStatus(record, version, issued.entryIndex)) };
+      const { extract, isHidden, ...entry } = await findExtractByHash(context, file);
+      const { register, record: number, version } = extract;
+      const record = (await reader.readRecord(register, number)) ?? throwError(unknownExtractError());
+      const view = viewOf(register, viewer);
+      const status = { ...entry, ...(await view.showExtractStatus(record, version, entry.entryIndex)) };
+      const isNamed = !isHidden || (viewer.roles.length > 0 && (await view.showSearchSummary(record)) !== undefined);
+      return isNamed ? { register, number, version, ...status } : { ...status, since: [] };
     },
     async versionStatus(register, number, version, viewer, paper) {
       const viewerView = viewOf(register, viewer);
@@ -316,11 +314,13 @@ export function createRegisters(
         [record.state, expiredState].includes(visibleRecord?.state ?? "") &&
         version <= record.version;
       const versionRef = { register, number, version };
-      if (record !== undefined && (isVisible || (await findExtractOfVersion(context, versionRef)) !== undefined)) {
-        const entryIndex = paper === undefined ? undefined : await findExtractOfVersion(context, versionRef, paper);
+      const { entryIndex, opening } = (paper && (await findExtractOfVersion(context, versionRef, paper))) || {};
+      const isKnown = isVisible || entryIndex !== undefined || (await findExtractOfVersion(context, versionRef));
+      if (record !== undefined && isKnown) {
         return {
           ...(await viewerView.showExtractStatus(record, version, entryIndex)),
           ...(entryIndex !== undefined && { entryIndex }),
+          ...(opening && { opening: encodeBase64(opening) }),
           ...(entryIndex !== undefined &&
             (await isCurrentCertificate(context, record, entryIndex)) && { isCertificate: true }),
         };

@@ -74,6 +74,7 @@ import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
 import type { ApplicationPage, NewsQuery } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
+import type { StandingQuery } from "./views/record-standing-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
 
 /** Called first; the change is made only after it resolves. */
@@ -142,12 +143,7 @@ export interface RegisterOperations extends OwnRecordService {
     viewer: Viewer,
   ): Promise<Shown<{ readonly indexes: readonly ParcelIndex[] }>>;
   /** What has become of a record, for those who check its papers. */
-  showStanding(
-    register: string,
-    number: string,
-    viewer: Viewer,
-    readScanHash: ReadScanHash,
-  ): Promise<Shown<RecordStanding>>;
+  showStanding(query: StandingQuery, viewer: Viewer, readScanHash: ReadScanHash): Promise<Shown<RecordStanding>>;
   /** Numbers of the records with this holder or parcel. Case, accents and punctuation of a name are ignored. */
   findRecordNumbers(
     register: string,

@@ -231,14 +231,16 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
       const response = await server.fetch(`/v1/registers/deaths/records/${path}`);
       return { status: response.status, body: await response.json() };
     };
-    const [hidden, absent] = [await ask("D2/standing"), await ask("D3/standing")];
-    assert.equal(hidden.status, 404);
-    assert.equal(JSON.stringify(hidden).replaceAll("D2", "D3"), JSON.stringify(absent));
-    assert.equal((await ask("D1/extracts/1")).body.standing, "revoked", "this route has always said so");
-    assert.deepEqual((await ask("D1/standing")).body, { record: "D1", isClosed: true, ended: { reason: "revoked" } });
-    const { entries } = await server.notary.find({ subject: "register:deaths/D1", limit: 100 });
-    assert.ok(entries.some(({ statement }) => statement.relation !== undefined));
-    for (const { statement } of entries)
+    for (const route of ["standing", "extracts/1"]) {
+      const [withPapers, absent] = [await ask(`D1/${route}`), await ask(`D3/${route}`)];
+      assert.equal(withPapers.status, 404);
+      assert.equal(JSON.stringify(withPapers).replaceAll("D1", "D3"), JSON.stringify(absent));
+    }
+    assert.deepEqual((await server.notary.find({ subject: "register:deaths/D1", limit: 100 })).entries, []);
+    const { entries } = await server.notary.find({ subject: "register:*", limit: 1000 });
+    const endings = entries.filter(({ statement }) => statement.relation !== undefined);
+    assert.ok(endings.length > 0);
+    for (const { statement } of endings)
       assert.doesNotMatch(JSON.stringify([statement.also, statement.relation?.reason]), /force:|until:|revoked/);
   });
 

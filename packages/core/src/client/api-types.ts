@@ -870,9 +870,9 @@ export interface ExportPage {
 
 /** Whether an extract is still current; an outdated one was right when it was issued */
 export interface ExtractStatus {
-  readonly register: string;
-  readonly number: string;
-  readonly version: number;
+  readonly register?: string;
+  readonly number?: string;
+  readonly version?: number;
   /** unknown: the notary is behind its log or the register's ledger, or cannot reach that ledger */
   readonly standing: "current" | "outdated" | "revoked" | "expired" | "unknown";
   /** ISO 8601 */
@@ -2873,6 +2873,8 @@ export interface VersionStatus {
   }[];
   /** The entry of the extract with those signed facts, if there is one */
   readonly entryIndex?: number;
+  /** In base64: the claims that this entry hides, if it hides any */
+  readonly opening?: string;
   /** That entry is a certificate that has not been replaced. Only a record in force gets one */
   readonly isCertificate?: boolean;
   /** Why the notary may lack entries of its log; the answer may then be out of date */

@@ -54,7 +54,7 @@ export async function reachNotaryForMany(options: NotaryClientOptions): Promise<
     },
     ...(findPaper && { findPaper: (digest: Uint8Array, key?: string) => enqueue(() => findPaper(digest, key)) }),
     ...(findRecordStanding && {
-      findRecordStanding: (register: string, record: string) => enqueue(() => findRecordStanding(register, record)),
+      findRecordStanding: (...query) => enqueue(() => findRecordStanding(...query)),
     }),
     async isUnchanged({ index, leafHash }) {
       if (connection.mirror !== undefined) return false; // a mirror has no such route

@@ -59,8 +59,12 @@ export interface ConnectedNotary {
   findPaper?(digest: Uint8Array, key?: string): Promise<InstrumentSearchResult>;
   /** Whether a register records scans or orders, so that many files need no search each. @throws NOT_FOUND, UNAVAILABLE_* */
   hasCounter?(): Promise<boolean>;
-  /** What has become of a register's record. A mirror cannot say. @throws NOT_FOUND, UNAVAILABLE_* */
-  findRecordStanding?(register: string, record: string): Promise<RecordStanding>;
+  /**
+   * What has become of a register's record. A mirror cannot say.
+   * @param entry that of the paper, without which a hidden record is not found
+   * @throws NOT_FOUND, UNAVAILABLE_*
+   */
+  findRecordStanding?(register: string, record: string, entry?: number): Promise<RecordStanding>;
 }
 
 interface InstrumentSearchResult {
@@ -102,7 +106,7 @@ export async function connectWithWatch(
       ...(connection.mirror === undefined && {
         answers: responseWatch,
         findPaper: (digest: Uint8Array, key?: string) => searchInstruments(options, digest, key),
-        findRecordStanding: (register: string, record: string) => fetchRecordStanding(options, register, record),
+        findRecordStanding: (...query) => fetchRecordStanding(options, ...query),
       }),
       issuers: () => (issuers ??= listIssuers()),
     };
@@ -128,10 +132,11 @@ async function fetchRecordStanding(
   options: NotaryClientOptions,
   register: string,
   record: string,
+  entry?: number,
 ): Promise<RecordStanding> {
   const send = createSend(options);
   const headers = (await options.viewer?.()) ?? {};
-  const path = `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}/standing`;
+  const path = `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}/standing${entry ? `?entry=${entry}` : ""}`;
   const ending = v.optional(v.object({ reason: v.string() }));
   const instrumentsChanged = v.optional(v.object({ instruments: v.optional(v.array(v.object({}))) }));
   const members = { record: v.literal(record), ended: ending, disputed: ending, instrumentsChanged };

@@ -162,8 +162,11 @@ export interface RegisterClient extends CaseworkClient {
    * @throws NOT_FOUND for a version that is unknown, or not shown to the caller
    */
   versionStatus(register: string, number: string, version: number, paper?: Hash): Promise<VersionStatus>;
-  /** Whether a record has ended, or is disputed. For a paper, `judgeContent` asks this and gives its `standing`. */
-  standing(register: string, number: string): Promise<RecordStanding>;
+  /**
+   * Whether a record has ended, or is disputed. For a paper, `judgeContent` asks this and gives its `standing`.
+   * @param entry that of a paper of the record, without which a hidden record is not found
+   */
+  standing(register: string, number: string, entry?: number): Promise<RecordStanding>;
   extract(
     register: string,
     number: string,
@@ -356,12 +359,13 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     mailSubscriptions: (register) => getJson(send, registerPath(register, "/mail-alerts"), ["subscriptions"]),
     confirmMail: async (token) => void (await postJson(send, "/v1/mail-alerts/confirmation", { token })),
     stopMail: async (token) => void (await postJson(send, "/v1/mail-alerts/end", { token })),
-    extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["register", "standing"]),
+    extractStatus: (file) => getJson(send, `/v1/extracts/${file}`, ["entryIndex", "standing"]),
     versionStatus: (register, number, version, paper) =>
       getJson(send, `${recordPath(register, number)}/extracts/${version}${paper ? `?paper=${paper}` : ""}`, [
         "standing",
       ]),
-    standing: (register, number) => getJson(send, `${recordPath(register, number)}/standing`, ["record"]),
+    standing: (register, number, entry) =>
+      getJson(send, `${recordPath(register, number)}/standing${entry ? `?entry=${entry}` : ""}`, ["record"]),
     async extract(register, number, language = "en") {
       const response = await postJson<{ pdf: string; proof: string }>(
         send,

@@ -33,6 +33,10 @@ export const headerLabels = {
   after: "attestry/after",
   /** For an extract from a register: [register, record, version, hash of the last registered step]. Attestry's own. */
   extract: "attestry/extract",
+  /** For a paper of a register that is not public: the SHA-256 of `opening`. It is critical. */
+  hidden: "attestry/hidden",
+  /** Beside the statement: the claims that `hidden` stands for (`hidden-claims.ts`). */
+  opening: -70_007,
   /**
    * Says that a notary holds the signing key, and signed at a program's request: a byte string that identifies the
    * request. Attestry's own; see docs/format/README.md.

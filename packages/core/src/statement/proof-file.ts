@@ -16,6 +16,7 @@ import { type FrameTree, framesFromCbor, framesToCbor } from "../recording/frame
 import { isWhole, type Recording, readMarks, recordingToCbor, startOf } from "../recording/recording.ts";
 import type { Interpretation, UnknownFeature } from "../unknown-feature.ts";
 import { findDamagedLabel, headerLabels } from "./header-labels.ts";
+import { openClaims } from "./hidden-claims.ts";
 import { type Receipt, readReceipt } from "./receipt.ts";
 import { readStatementEnvelope } from "./signed-header.ts";
 import { readStatement, type Statement, withUnprotected } from "./statement.ts";
@@ -93,8 +94,17 @@ export function encodeProofFile(input: ProofFileParts): Uint8Array {
 
 /** The proof file with that status proof in place of any that it has. @throws MALFORMED_PROOF_FILE */
 export function withStatusProof(proof: Uint8Array, status: Uint8Array): Uint8Array {
+  return withHeader(proof, headerLabels.status, status);
+}
+
+/** The proof file with the opening of its hidden claims, if one is given. @throws MALFORMED_PROOF_FILE */
+export function withOpening(proof: Uint8Array, opening: Uint8Array | undefined): Uint8Array {
+  return opening ? withHeader(proof, headerLabels.opening, opening) : proof;
+}
+
+function withHeader(proof: Uint8Array, label: number, value: Uint8Array): Uint8Array {
   const sign1 = readStatementEnvelope(proof, code);
-  return withUnprotected(readStatement(sign1), new Map(sign1.unprotected).set(headerLabels.status, status));
+  return withUnprotected(readStatement(sign1), new Map(sign1.unprotected).set(label, value));
 }
 
 /** The proof file with the mark that a folder's manifest lists its file. Undefined if it has that mark already. */
@@ -145,7 +155,7 @@ function parseWithoutSource(bytes: Uint8Array): { readonly proof: ProofFile; rea
   const { receipts, unknownFeature: unknownReceipts } = readReceipts(sign1);
   const unknownFeature = statement.unknownFeature ?? marks.unknownFeature ?? unknownReceipts;
   const proof = {
-    statement,
+    statement: evidence.opening ? openClaims(statement, evidence.opening) : statement,
     evidence,
     receipts,
     later: readByteStrings(sign1, headerLabels.later, "The later statements", maxLaterStatements),

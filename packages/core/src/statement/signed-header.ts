@@ -19,6 +19,7 @@ const understoodLabels: ReadonlySet<unknown> = new Set([
   headerLabels.relation,
   headerLabels.after,
   headerLabels.extract,
+  headerLabels.hidden,
   headerLabels.recording,
   headerLabels.frames,
   headerLabels.redaction,

@@ -30,6 +30,8 @@ export interface StatementClaims {
   readonly after?: QuotedCheckpoint;
   /** The record that the file is an extract of, for extracts from a register. */
   readonly extract?: ExtractedRecord;
+  /** The SHA-256 of the opening of further claims (`hidden-claims.ts`). Absent once the claims are opened. */
+  readonly hidden?: Uint8Array;
   /** For a recording: the tree of its segments (`recording/`). */
   readonly recording?: RecordingHead;
   /** For a recording that is a video: the tree of its frames (`frames/`). */

@@ -18,6 +18,8 @@ export interface Evidence {
   readonly checkpointAfter?: Uint8Array;
   /** For an extract from a register: the record's history (docs/format/register.md). */
   readonly history?: Uint8Array;
+  /** For a paper of a register that is not public: its hidden claims (`hidden-claims.ts`). */
+  readonly opening?: Uint8Array;
   /** Whether `history` was read from the label `newerHistory`. It is written back under the same label. */
   readonly isNewerHistory?: boolean;
   /** Beside `history`, on a Clique chain: the headers by which the other validators agreed to its ledger's block. */
@@ -60,6 +62,7 @@ export function encodeEvidence(evidence: Evidence): CborMap {
   if (evidence.checkpointAfter !== undefined) unprotected.set(headerLabels.checkpointAfter, evidence.checkpointAfter);
   if (evidence.history !== undefined)
     unprotected.set(evidence.isNewerHistory ? headerLabels.newerHistory : headerLabels.history, evidence.history);
+  if (evidence.opening !== undefined) unprotected.set(headerLabels.opening, evidence.opening);
   if (evidence.ledgerHeaders?.length) unprotected.set(headerLabels.ledgerHeaders, [...evidence.ledgerHeaders]);
   if (evidence.hardware !== undefined) unprotected.set(headerLabels.hardware, evidence.hardware);
   if (evidence.collateral !== undefined) unprotected.set(headerLabels.collateral, evidence.collateral);
@@ -86,6 +89,8 @@ export function parseEvidence(unprotected: CborMap): Evidence {
   }
   if (history !== undefined) evidence.history = asBytes(history, "The record's history", code);
   if (unprotected.has(headerLabels.newerHistory)) evidence.isNewerHistory = true;
+  const opening = unprotected.get(headerLabels.opening);
+  if (opening !== undefined) evidence.opening = asBytes(opening, "The opening", code);
   const hardware = unprotected.get(headerLabels.hardware);
   if (hardware !== undefined) evidence.hardware = asBytes(hardware, "The hardware evidence", code);
   const collateral = unprotected.get(headerLabels.collateral);

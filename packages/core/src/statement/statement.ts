@@ -6,7 +6,7 @@
 import { encodeBase64Url } from "../bytes.ts";
 import { asBytes, asMap, asText, type CborMap, type CborValue, encodeCbor } from "../cose/cbor.ts";
 import { algorithmFromCose, coseAlgorithm, keyThumbprint } from "../cose/cose-key.ts";
-import { encodeSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
+import { critLabel, encodeSign1, type Sign1, sigStructure } from "../cose/sign1.ts";
 import { type Algorithm, type Signer, sha256 } from "../crypto/index.ts";
 import { AttestryError } from "../errors.ts";
 import { quotedCheckpointFromCbor, quotedCheckpointToCbor } from "../note/quoted-checkpoint.ts";
@@ -91,6 +91,7 @@ export async function signStatement(
     const { register, record, version, step } = claims.extract;
     header.set(headerLabels.extract, [register, record, version, step]);
   }
+  if (claims.hidden !== undefined) header.set(headerLabels.hidden, claims.hidden).set(critLabel, [headerLabels.hidden]);
   if (claims.after !== undefined) header.set(headerLabels.after, quotedCheckpointToCbor(claims.after));
   if (claims.recording !== undefined)
     header.set(headerLabels.recording, [claims.recording.size, claims.recording.rootHash]);
@@ -179,6 +180,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   const recipe = header.get(headerLabels.recipe);
   const request = header.get(headerLabels.request);
   const original = header.get(headerLabels.original);
+  const hidden = header.get(headerLabels.hidden);
   const facts = parseFacts(header.get(headerLabels.facts));
   const additionalSubjects = parseAdditionalSubjects(header.get(headerLabels.also));
   const mapRoot = parseMapRootClaim(header.get(headerLabels.mapRoot), header.get(headerLabels.revokedIssuers));
@@ -204,6 +206,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   if (claims.recipe !== undefined && edits !== undefined)
     claims.recipe = { ...claims.recipe, edits: editsFromCbor(edits) };
   if (request instanceof Uint8Array) claims.request = request;
+  if (hidden instanceof Uint8Array) claims.hidden = hidden;
   if (original instanceof Uint8Array && original.length === digest.length) claims.original = original;
   if (header.has(headerLabels.listed)) claims.isListed = true;
   if (facts !== undefined) claims.facts = facts;

@@ -62,10 +62,12 @@ function isListed({ statement, evidence }: ProofFile): boolean {
 }
 
 /**
- * Undefined for anything but an extract, or a statement with marks.
+ * Undefined for anything but an extract, a PDF whose claims are not opened, or a statement with marks.
  * @param shownRecord what the extract's history shows, if it was checked
  */
 export function paperRecordOf(statement: Statement, shownRecord: PaperRecord | undefined): PaperRecord | undefined {
+  // It may be the extract of a record that has ended, so its force is unknown.
+  if (statement.hidden && statement.contentType === "application/pdf") return {};
   const { force, term, isInstrument, isLand, list } = standingMarksOf(statement);
   const marked: PaperRecord = {
     ...term,

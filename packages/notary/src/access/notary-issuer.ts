@@ -65,7 +65,7 @@ export interface NotaryIssuer {
   submitAll(statements: readonly Uint8Array[]): Promise<readonly RegistrationOutcome[]>;
 }
 
-export interface EventKind extends Pick<StatementClaims, "relation" | "extract" | "facts" | "also"> {
+export interface EventKind extends Pick<StatementClaims, "relation" | "extract" | "hidden" | "facts" | "also"> {
   /** Media type of the event's bytes. */
   readonly contentType: string;
   /** The statement's `sub`: an opaque record number. */

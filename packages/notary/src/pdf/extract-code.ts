@@ -26,8 +26,8 @@ export function buildExtractLink(
 }
 
 /**
- * The address that a certificate prints. Nobody types signed facts, so it has the first bytes of their hash instead. They
- * tell this certificate from a guessed record number.
+ * The address that a certificate, or the extract of a hidden record, prints. Nobody types signed facts, so it has the first
+ * bytes of their hash instead. They tell this paper from a guessed record number.
  */
 export function buildPrintedLink(link: string, fragment: string | undefined): string {
   return fragment === undefined ? link : `${link}&code=${encodeHex(parsePaper(fragment).digest.subarray(0, 6))}`;

@@ -23,7 +23,7 @@ import {
   type TermGroup,
 } from "@attestry/core/internal/register";
 import { isByName, type Money, sortByRank } from "@attestry/core/register";
-import { buildExtractLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
+import { buildExtractLink, buildPrintedLink, geometryOf, sortPrintedFields } from "./extract-code.ts";
 import { type ExtractMessages, extractMessages } from "./extract-messages.ts";
 import { formatIfDate, type TimeStyle } from "./localization.ts";
 import { laterInstrumentSections, onRecordNoticeOf } from "./on-record.ts";
@@ -56,6 +56,8 @@ export interface ExtractOptions extends TimeStyle {
   readonly base: string;
   /** The signed facts, which the QR code holds after the address. */
   readonly fragment?: string | undefined;
+  /** Whether the record's number alone does not lead to the extract. The printed address then has a code. */
+  readonly isRecordHidden?: boolean;
   /** Whole seconds of Unix time. */
   readonly now: number;
   readonly agency?: Letterhead | undefined;
@@ -86,6 +88,7 @@ function describeExtract(options: ExtractOptions): Paper {
     money: (sum) => formatAmount(sum, language),
   };
   const link = buildExtractLink(base, record, language);
+  const printedLink = options.isRecordHidden ? buildPrintedLink(link, fragment) : link;
   return {
     agency,
     language,
@@ -101,8 +104,8 @@ function describeExtract(options: ExtractOptions): Paper {
     ],
     ...certificationOf("extract", { ...options, number: record.number }),
     issuedAt: now,
-    code: { link, fragment },
-    technical: technicalSections(options, text, link),
+    code: { link, fragment, printedLink },
+    technical: technicalSections(options, text, printedLink),
   };
 }
 

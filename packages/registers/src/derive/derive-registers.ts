@@ -27,6 +27,7 @@ import {
 import type { NotaryState } from "@attestry/notary/internal/map";
 import { parseHistoryStep } from "../model/history-step.ts";
 import { parcelsOpenedBy, type RegisterStore } from "../store/register-store.ts";
+import { openPaper, type PaperSources, recordOfPaper } from "../store/state/hidden-papers.ts";
 import type { RegisterTally } from "../store/state/register-facts.ts";
 import type { RuleFiles } from "../store/state/rule-files.ts";
 import { scanEntries } from "../store/tables/step-queries.ts";
@@ -41,7 +42,7 @@ export interface DerivedRegisters extends Disposable {
   readonly invalidEntries: readonly { readonly entry: number; readonly subject: string; readonly reason: string }[];
 }
 
-export interface ReplayDeps {
+export interface ReplayDeps extends Pick<PaperSources, "readBlindingSecret"> {
   readonly notaryState: NotaryState;
   readonly rules: RuleFiles;
   readonly store: RegisterStore;
@@ -54,6 +55,7 @@ export async function deriveRegisters({
   notaryState,
   rules,
   store,
+  readBlindingSecret,
   onProgress,
 }: ReplayDeps): Promise<DerivedRegisters> {
   using resources = new DisposableStack();
@@ -133,8 +135,9 @@ export async function deriveRegisters({
     for (const record of updatedRecords) putRecord(register, record.number, record, subjects);
   }
 
-  function addExtract(entryIndex: number, statement: Statement): void {
-    const { register, record } = statement.extract ?? parseSubject(statement.subject) ?? {};
+  async function addExtract(entryIndex: number, loggedStatement: Statement): Promise<void> {
+    const statement = await openPaper({ issuer: { notaryState }, readBlindingSecret }, loggedStatement);
+    const { register, record } = recordOfPaper(statement) ?? {};
     if (register === undefined || record === undefined) return;
     const version = statement.extract?.version ?? replayStore.readRecord(register, record)?.state?.version ?? 0;
     replayStore.addExtract({ entry: entryIndex, leafHash: leafHash(statement.entry), register, record, version });
@@ -155,7 +158,7 @@ export async function deriveRegisters({
       if (statement === undefined) continue;
       const { contentType, relation, subject } = statement;
       const isDocument = contentType === credentialContentType || contentType === "application/pdf";
-      if (statement.extract !== undefined || isDocument) addExtract(index, statement);
+      if (statement.extract !== undefined || isDocument) await addExtract(index, statement);
       else if (contentType === outdatedContentType && relation !== undefined)
         replayStore.removeExtract(relation.target);
       else if (

@@ -17,9 +17,9 @@ test("a notary knows when another one that shares the register applied for a ste
   const parsed = { ...about, rules: hash, applicant: hash, at: { number: 0, time: 0 } };
   const step = { step: parsed, bytes: encodeStep(parsed) };
   assert.equal(await one.findTime(step), undefined);
-  const first = await one.add(step);
+  const first = await one.add(step, "register:land/KT1");
   assert.equal(await other.findTime(step), first);
   time += 30;
-  await other.add(step);
+  await other.add(step, "register:*");
   assert.deepEqual([await one.findTime(step), await other.findTime(step)], [first + 30, first + 30]);
 });

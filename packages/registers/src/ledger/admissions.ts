@@ -3,7 +3,7 @@
  * step is decided.
  */
 import { encodeHex, parseStatement, sha256 } from "@attestry/core";
-import { type Hash, recordSubject, type Step } from "@attestry/core/register";
+import { closedSubject, type Hash, recordSubject, type Step } from "@attestry/core/register";
 import type { NotaryIssuer } from "@attestry/notary/internal/access";
 import { findNewestEntry } from "@attestry/notary/internal/log";
 import type { Notary } from "@attestry/notary/internal/notary";
@@ -21,7 +21,7 @@ export interface AdmissionLog {
   /** When the log last recorded an application for this step: seconds of Unix time. */
   findTime(step: EncodedStep): Promise<number | undefined>;
   /** Records an application for this step in the log now. @throws as `NotaryIssuer.register` */
-  add(step: EncodedStep): Promise<number>;
+  add(step: EncodedStep, subject: string): Promise<number>;
   evict(step: EncodedStep): void;
 }
 
@@ -38,17 +38,23 @@ export interface AdmissionLogDeps {
 export function createAdmissionLog({ issuer, notary, isShared }: AdmissionLogDeps): AdmissionLog {
   const timeCache = new Map<Hash, number>();
   const hashOf = ({ bytes }: EncodedStep): Hash => encodeHex(sha256(bytes));
+
+  async function findLoggedTime({ step, bytes }: EncodedStep): Promise<number | undefined> {
+    for (const subject of [closedSubject, recordSubject(step.register, step.record)]) {
+      const entry = await findNewestEntry(notary, { digest: sha256(bytes), subject, issuer: issuer.name });
+      if (entry !== undefined) return entry.statement.issuedAt;
+    }
+    return undefined;
+  }
+
   return {
     async findTime(step) {
-      const time =
-        (isShared ? undefined : timeCache.get(hashOf(step))) ??
-        (await findNewestEntry(notary, { digest: sha256(step.bytes), subject: subjectOf(step), issuer: issuer.name }))
-          ?.statement.issuedAt;
+      const time = (isShared ? undefined : timeCache.get(hashOf(step))) ?? (await findLoggedTime(step));
       if (time !== undefined) timeCache.set(hashOf(step), time);
       return time;
     },
-    async add(step) {
-      const statement = await issuer.sign(step.bytes, { contentType: appliedContentType, subject: subjectOf(step) });
+    async add(step, subject) {
+      const statement = await issuer.sign(step.bytes, { contentType: appliedContentType, subject });
       await issuer.submit(statement);
       const issuedAt = parseStatement(statement).issuedAt as number; // the notary's statements always have a time
       timeCache.set(hashOf(step), issuedAt);
@@ -56,8 +62,4 @@ export function createAdmissionLog({ issuer, notary, isShared }: AdmissionLogDep
     },
     evict: (step) => void timeCache.delete(hashOf(step)),
   };
-}
-
-function subjectOf({ step }: EncodedStep): string {
-  return recordSubject(step.register, step.record);
 }

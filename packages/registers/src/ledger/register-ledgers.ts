@@ -19,6 +19,7 @@ import {
   ledgerName,
   ledgerRecord,
   ledgerStep,
+  logSubjectOf,
   type Rules,
   type Step,
   signApproval,
@@ -166,8 +167,9 @@ export function createRegisterLedgers(deps: LedgerQueueDeps & AdmissionLogDeps):
       if (!inspected) {
         // The log has no application for the step yet, or one from a time at which the current record and rules would
         // not have allowed it. So the step is decided as of now, and recorded anew.
-        if (decide(await request.buildInput(now())).decision !== "register") return "void";
-        inspected = await inspectStep(request, await admissions.add(request));
+        const input = await request.buildInput(now());
+        if (decide(input).decision !== "register") return "void";
+        inspected = await inspectStep(request, await admissions.add(request, logSubjectOf(input.rules, step.record)));
       }
       if (inspected === undefined) return "void";
       if (isAccepted(inspected)) return finishAccepted(request, inspected);

@@ -2,6 +2,7 @@
  * Finds the papers that stay current through a step, because it changes nothing that they say (docs/format/standing.md).
  * An extract prints its record's history, so it never does.
  */
+
 import { isDeepStrictEqual } from "node:util";
 import { credentialContentType } from "@attestry/core/credential";
 import { isBlockingKind, isSealed, type Mistake } from "@attestry/core/internal/register";
@@ -14,6 +15,7 @@ import {
   type Rules,
   versionStatus,
 } from "@attestry/core/register";
+import { readPaper } from "../store/state/hidden-papers.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 
 /** These entries say who may order papers, and that somebody has asked for a correction. Neither is a fact of the record. */
@@ -69,7 +71,7 @@ export async function findLastingPapers(
   after: RecordState,
   mistake: Mistake | undefined,
 ): Promise<number[]> {
-  const { reader, ruleBook, issuer } = context;
+  const { reader, ruleBook } = context;
   const { register, number } = after;
   const { rules } = ruleBook.current(register);
   if (after.version === 1 || Object.keys(rules.certificates).length === 0) return [];
@@ -84,7 +86,7 @@ export async function findLastingPapers(
   const lasting: number[] = [];
   let followsCertificatePages = false;
   for (const { entry, version } of papers) {
-    const { statement } = await issuer.notaryState.log.readEntry(entry);
+    const statement = await readPaper(context, entry);
     const isCredential = statement.contentType === credentialContentType;
     const isCertificate = isCertificatePages(statement) || (!isCredential && followsCertificatePages);
     followsCertificatePages = isCertificatePages(statement);
@@ -121,15 +123,13 @@ async function listMistakenVersions(
 
 /** Whether the entry is the second of a certificate that no step has replaced. */
 export async function isCurrentCertificate(
-  { reader, issuer }: ReadContext,
+  context: ReadContext,
   { register, number }: RecordState,
   entryIndex: number,
 ): Promise<boolean> {
-  const papers = (await reader.readItem("extracts", register, number)) ?? [];
+  const papers = (await context.reader.readItem("extracts", register, number)) ?? [];
   const previous = papers[papers.findIndex(({ entry }) => entry === entryIndex) - 1];
-  return (
-    previous !== undefined && isCertificatePages((await issuer.notaryState.log.readEntry(previous.entry)).statement)
-  );
+  return previous !== undefined && isCertificatePages(await readPaper(context, previous.entry));
 }
 
 /** A certificate has two entries in a row. Unlike an extract's, the first lacks the claim `extract`. */

@@ -1,9 +1,10 @@
 /** Reasons why an answer that is current according to the log may be stale: a register's ledger may have later steps. */
+
 import { isAttestryError, type Statement } from "@attestry/core";
-import { credentialContentType } from "@attestry/core/credential";
 import type { RecordName } from "@attestry/core/map";
 import { ledgerName } from "@attestry/core/register";
 import { ledgerPart } from "@attestry/notary/internal/map";
+import { openPaper, recordOfPaper } from "../store/state/hidden-papers.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { compareWithLedger, isConfirmedByLedger } from "./ledger-check.ts";
 
@@ -36,17 +37,10 @@ export async function findRecordStaleReason(context: ReadContext, name: RecordNa
 
 /** If the statement is an extract or credential of this notary, returns `findRecordStaleReason` for its record. */
 export async function findEntryStaleReason(context: ReadContext, statement: Statement): Promise<string | undefined> {
-  const name = statement.extract ?? recordOfDocument(statement);
+  const name = recordOfPaper(await openPaper(context, statement));
   return name && context.issuer.notaryState.isNotaryKey(statement.key.thumbprint)
     ? findRecordStaleReason(context, name)
     : undefined;
-}
-
-/** The entry of a credential, or of a certificate's pages, names its record only in the subject. */
-function recordOfDocument({ contentType, subject }: Statement): RecordName | undefined {
-  const isDocument = contentType === credentialContentType || contentType === "application/pdf";
-  const [, register, record] = (isDocument && /^register:([^/]+)\/(.+)$/.exec(subject)) || [];
-  return register === undefined || record === undefined ? undefined : { register, record };
 }
 
 /**

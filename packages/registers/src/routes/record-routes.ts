@@ -18,6 +18,7 @@ import {
   registerListSchema,
   rulesQuery,
   rulesSchema,
+  standingQuery,
   versionParams,
   versionQuery,
   versionStatusSchema,
@@ -102,7 +103,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     schema: {
       summary: "An extract's current status",
       description:
-        "Takes the file's SHA-256. Returns whether the extract is current and what has been registered since, without personal data.",
+        "Takes the file's SHA-256. Returns whether the extract is current and what has been registered since, without personal data. Of a register that is not public, only staff get the record and its changes.",
       params: fileParams,
       response: { 200: extractStatusSchema },
     },
@@ -113,8 +114,7 @@ export function addRecordRoutes(app: FastifyInstance, registers: Registers, { pu
     config: { limit: commonLimits.general, whileClosed: "served" },
     schema: {
       summary: "Whether extracts of one version are still current",
-      description:
-        "For the QR code of an extract. Of a record that is not public, only versions that have an extract are known.",
+      description: "For the QR code of an extract. A record that is not public is known only through `paper`.",
       params: versionParams,
       querystring: versionQuery,
       response: { 200: versionStatusSchema },
@@ -159,14 +159,14 @@ export function addStandingRoute(app: FastifyInstance, registers: Registers, cou
     schema: {
       summary: "Whether a record has ended, or is disputed",
       description:
-        "For the standing of one paper, use /v1/verify. A record that is not public is known only if it has an extract.",
+        "For the standing of one paper, use /v1/verify. A record that is not public is known only through `entry`.",
       params: recordParams,
+      querystring: standingQuery,
       response: { 200: recordStandingSchema },
     },
     handler: async (request) =>
       registers.showStanding(
-        request.params.register,
-        request.params.number,
+        { ...request.params, entry: request.query.entry },
         await viewerOf(registers, request),
         async (record) => counter?.readScanHash(record),
       ),

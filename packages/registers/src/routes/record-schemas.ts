@@ -94,9 +94,9 @@ export const extractStatusSchema = defineResource(
   "ExtractStatus",
   "Whether an extract is still current; an outdated one was right when it was issued",
   {
-    register: Type.String(),
-    number: Type.String(),
-    version: positiveIntSchema,
+    register: Type.Optional(Type.String()),
+    number: Type.Optional(Type.String()),
+    version: Type.Optional(positiveIntSchema),
     standing: standingSchema,
     issuedAt: timeSchema,
     entryIndex: uintSchema,
@@ -104,6 +104,14 @@ export const extractStatusSchema = defineResource(
     behind: behindSchema,
   },
 );
+
+export const standingQuery = Type.Object({
+  entry: Type.Optional({
+    ...uintSchema,
+    description:
+      "The entry of an extract, certificate or credential. If the record is not found, the answer is about that paper's",
+  }),
+});
 
 export const versionParams = Type.Object(
   { register: nameSchema, number: recordNumberSchema, version: positiveIntSchema },
@@ -113,8 +121,7 @@ export const versionQuery = Type.Object({
   paper: Type.Optional(
     Type.String({
       pattern: "^([0-9a-f]{12}|[0-9a-f]{64})$",
-      description:
-        "SHA-256 of the signed facts in an extract's QR code, or the `code` in a certificate's printed address",
+      description: "SHA-256 of the signed facts in an extract's QR code, or the `code` in its printed address",
     }),
   ),
 });
@@ -128,6 +135,9 @@ export const versionStatusSchema = defineResource(
       ...uintSchema,
       description: "The entry of the extract with those signed facts, if there is one",
     }),
+    opening: Type.Optional(
+      Type.String({ description: "In base64: the claims that this entry hides, if it hides any" }),
+    ),
     isCertificate: optionalFlag(
       "That entry is a certificate that has not been replaced. Only a record in force gets one",
     ),

@@ -71,7 +71,13 @@ export async function backfillRegisters(
   const { store, issuer, logger, onProgress = () => {} } = deps;
   await deps.blinding.findOrCreateFactStore(issuer);
   logger.warn("the registers are being derived from the log; this happens once");
-  using derived = await deriveRegisters({ notaryState: issuer.notaryState, rules, store, onProgress });
+  using derived = await deriveRegisters({
+    notaryState: issuer.notaryState,
+    rules,
+    store,
+    readBlindingSecret: deps.blinding.readSecret,
+    onProgress,
+  });
   for (const { entry, reason } of derived.invalidEntries)
     logger.error({ entry, why: reason }, "a step of a register does not follow from the log");
   for (const [register, files] of rules) await backfillRegister(deps, derived, register, files);
@@ -133,7 +139,9 @@ async function backfillRecords(
     const value = extracts.filter(({ version }) => version >= (state?.since ?? 0));
     if (value.length > 0) initialFacts.push(toInitialFact({ kind: "extracts", register, id, value }));
     outdatedEntries.push(
-      ...extracts.filter((extract) => !value.includes(extract)).map((extract) => createEndingEntry(extract, replaced)),
+      ...extracts
+        .filter((extract) => !value.includes(extract))
+        .map((extract) => createEndingEntry(recordSubject(register, id), extract, replaced)),
     );
   }
   // The log never recorded which values were supplied, so a value that is missing now counts as withheld.

@@ -1,7 +1,7 @@
 // Tests what each audience sees. two-worlds.full.test.ts shows that nobody sees more.
 import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
-import { sha256, verify } from "@attestry/core";
+import { encodeHex, sha256, verify } from "@attestry/core";
 import { createRegisterClient } from "@attestry/core/client";
 import { type Change, encodePass, passHash } from "@attestry/core/register";
 import { now, startTestServer, trustIn } from "../../../server/test-kit/notary.ts";
@@ -52,7 +52,7 @@ test("a mother declares a birth without an account, follows it and then sees the
 
 test("a replaced birth is sealed from its mother and the clerk, and its certificate reads outdated", async (t) => {
   const { server, admin, anybody, apply, as } = await start(t);
-  await admin.extract("births", "B1");
+  const extractHash = encodeHex(sha256((await admin.extract("births", "B1")).pdf));
   const pending = await apply({ about: ["births", "B1", "replace"], change: adoption }, judge, officer);
   await assert.rejects(as(mother).application("births", pending.application), notFound);
   assert.deepEqual((await as(mother).record("births", "B1")).applications, []);
@@ -67,8 +67,11 @@ test("a replaced birth is sealed from its mother and the clerk, and its certific
     { links: undefined, name: undefined },
     "until the court opens it",
   );
-  assert.deepEqual(await anybody.versionStatus("births", "B1", 1), { standing: "outdated", since: [] });
-  await assert.rejects(anybody.versionStatus("births", "B1", 2), notFound);
+  for (const reader of [anybody, admin]) {
+    const { standing, since, number } = await reader.extractStatus(extractHash);
+    assert.deepEqual([standing, since, number], ["outdated", [], undefined]);
+  }
+  await assert.rejects(anybody.versionStatus("births", "B1", 1), notFound);
 
   await assert.rejects(admin.extract("births", "B1"), notFound);
   await apply({ about: ["births", "B2", "correct"], set: { note: "Misread" } }, clerk, officer);

@@ -64,8 +64,8 @@ function askOnce({ findPaper, findRecordStanding, hasCounter, mirroredRules }: R
     ...(hasCounter && { hasCounter }),
     ...(findPaper && { findPaper: (digest: Uint8Array, key?: string) => (steps ??= findPaper(digest, key)) }),
     ...(findRecordStanding && {
-      findRecordStanding(register: string, record: string) {
-        const answer = answers.get(`${register}/${record}`) ?? findRecordStanding(register, record);
+      findRecordStanding(register: string, record: string, entry?: number) {
+        const answer = answers.get(`${register}/${record}`) ?? findRecordStanding(register, record, entry);
         answers.set(`${register}/${record}`, answer);
         return answer;
       },
@@ -102,7 +102,7 @@ async function findAnswer(
       return (await mayHaveParcelIndex(rulesForLand, paper.register)) ? { incomplete: true } : undefined;
     }
     if (paper !== undefined) {
-      const answer = await connection.findRecordStanding?.(paper.register, paper.record);
+      const answer = await connection.findRecordStanding?.(paper.register, paper.record, report.entry?.index);
       if (answer !== undefined && report.issuedBy?.capacity === "copy") return { ...answer, isInstrument: true };
       return withChangedList(answer, report);
     }

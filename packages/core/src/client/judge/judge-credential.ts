@@ -13,7 +13,7 @@ import {
   type ShownCredential,
   signedPart,
 } from "../../register/credential/record-credential.ts";
-import { recordSubject } from "../../register/record-subject.ts";
+import { closedSubject, recordSubject } from "../../register/record-subject.ts";
 import { toUnsupportedCheck } from "../../verify/run-check.ts";
 import type { Check } from "../../verify/verify-report.ts";
 import { judge } from "./judge-proof.ts";
@@ -40,24 +40,25 @@ export async function judgeCredential(
   const signedBytes = signedPart(text);
   const rehash = createRehasher(contentOf(signedBytes));
   const result = await judge({ digest: sha256(signedBytes), proof, record }, { ...context, rehash });
-  const statement = result.report?.statement;
-  if (statement === undefined || !isGenuine(result)) return result;
+  const { report } = result;
+  if (report?.statement === undefined || !isGenuine(result)) return result;
+  const { statement } = report;
   // The notary itself may register what it has signed with the key of the agency's certificate.
-  const isForAgency = hasCertificates(text) && result.report?.issuedBy?.role === "notary";
+  const isForAgency = hasCertificates(text) && report.issuedBy?.role === "notary";
   if (encodeHex(statement.keyThumbprint) !== credential.signer && !isForAgency)
     return withCheck(result, failedCheck(wrongSignerMessage, "VERIFY_SIGNATURE"), "invalid");
-  // Only the register's keeper can use this subject; `verify` has checked that.
-  if (
-    statement.subject !== recordSubject(credential.register, credential.record) ||
-    statement.contentType !== credentialContentType
-  )
+  // Only the register's keeper can use these subjects; `verify` has checked that.
+  const subject = recordSubject(credential.register, credential.record);
+  if (![subject, closedSubject].includes(statement.subject) || statement.contentType !== credentialContentType)
     return withCheck(result, failedCheck(describeNotIssued(credential), "VERIFY_UNTRUSTED"), "untrusted");
   const binding = await catchAttestryError(checkHolderBinding(text, { nonce, audience }));
   if (isAttestryError(binding)) return withCheck(result, failedCheck(binding.message, binding.code), "invalid");
   if (unknownFeature !== undefined)
     return withCheck(result, toUnsupportedCheck("credential", unknownFeature), "incomplete");
   const check: Check = { name: "credential", status: "pass", detail: bindingDetails[binding], trust: "mathematics" };
-  return { ...withCheck(result, check, "verified"), credential: { ...credential, binding } };
+  // A wallet presents no proof file, and so no opening. The signed credential names the record itself.
+  const namedResult = { ...result, report: { ...report, statement: { ...statement, subject } } };
+  return { ...withCheck(namedResult, check, "verified"), credential: { ...credential, binding } };
 }
 
 const wrongSignerMessage = "The credential is signed by someone other than its registrant. Do not rely on it.";

@@ -1,12 +1,12 @@
 /** Judges the facts in an extract's QR code (docs/format/paper.md). The notary is told only their salted hash. */
-import { encodeHex } from "../../bytes.ts";
+import { decodeBase64, encodeHex } from "../../bytes.ts";
 import { verifySignature } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
 import { type PaperFacts, type ParsedPaper, parsePaper } from "../../register/paper-facts.ts";
 import { describeRecordForce } from "../../register/record-force.ts";
 import { recordSubject } from "../../register/record-subject.ts";
 import { parseRules } from "../../register/rule-file.ts";
-import type { ProofFile } from "../../statement/proof-file.ts";
+import { type ProofFile, withOpening } from "../../statement/proof-file.ts";
 import { defaultSubject } from "../../statement/statement.ts";
 import { toUnsupportedCheck } from "../../verify/run-check.ts";
 import { checkNotary } from "../check-notary.ts";
@@ -89,13 +89,17 @@ async function fetchProof({ facts, digest }: ParsedPaper, context: JudgeContext)
   };
   try {
     const registers = createRegisterClient({ url: connection.url });
-    const { entryIndex, behind } = await registers.versionStatus(
+    const { entryIndex, opening, behind } = await registers.versionStatus(
       facts.register,
       facts.record,
       facts.version,
       encodeHex(digest),
     );
-    if (entryIndex !== undefined) return await connection.notary.proofFile(entryIndex);
+    if (entryIndex !== undefined)
+      return withOpening(
+        await connection.notary.proofFile(entryIndex),
+        opening === undefined ? undefined : decodeBase64(opening),
+      );
     return behind === undefined ? notFound : incompleteResult("behind", "behind", String(behind));
   } catch (error) {
     if (!isAttestryError(error)) throw error;

@@ -8,7 +8,7 @@ import { sha256 } from "../../crypto/index.ts";
 import { isAttestryError } from "../../errors.ts";
 import { ifValid } from "../../fallback.ts";
 import { isWhole } from "../../recording/recording.ts";
-import type { ProofFile } from "../../statement/proof-file.ts";
+import { type ProofFile, withOpening } from "../../statement/proof-file.ts";
 import { withInheritedReceipts } from "../../statement/receipt.ts";
 import { storedFileIssuer } from "../../statement/reserved-claims.ts";
 import type { Trust } from "../../trust/trust-file.ts";
@@ -180,6 +180,7 @@ async function judgeProof(
       ? withNoLaterStatements(initialReport, verifyOptions.askedForLater)
       : await verify({ proof: bytes, ...verifyOptions });
   let bestProof = bytes;
+  const opening = proof?.evidence.opening; // the notary's proofs lack it
   // The notary's proof can replace the given one only for a whole file: the notary has the statement, but cannot say
   // which parts of a file belong to a recording.
   const isWholeFile = proof?.source === undefined && (proof?.recording === undefined || isWhole(proof.recording));
@@ -192,7 +193,7 @@ async function judgeProof(
     // The proof's log is not trusted, but the notary's log succeeds it and has the same statement. So the notary's
     // proof is verified instead, as if the file had come without a proof.
     const result = await judgeProof(
-      recordStatus.successorProof,
+      withOpening(recordStatus.successorProof, opening),
       "notary",
       { digest, segments, isOfEntry },
       context,
@@ -208,10 +209,11 @@ async function judgeProof(
   const isOutdated = report.verdict === "untrusted" && isSignedByEarlierKeys(proof, notary);
   if ((report.verdict === "incomplete" || isOutdated) && notaryProof !== undefined && isWholeFile) {
     // The notary may have added what was missing, such as cosignatures, or the signatures of its new keys.
-    const refreshedReport = await verify({ proof: notaryProof, ...verifyOptions });
+    const refreshedProof = withOpening(notaryProof, opening);
+    const refreshedReport = await verify({ proof: refreshedProof, ...verifyOptions });
     if (isFinalVerdict(refreshedReport)) {
       report = refreshedReport;
-      bestProof = notaryProof;
+      bestProof = refreshedProof;
     }
   }
   if (report.verdict === "incomplete" && !isWholeFile && proof !== undefined && notaryProof !== undefined) {

@@ -130,7 +130,9 @@ export async function repairRegisters(deps: RepairRegistersDeps): Promise<Regist
   let replay: Promise<DerivedRegisters> | undefined;
   async function deriveValue({ kind, register, id }: ItemId): Promise<unknown> {
     if (kind !== "record" && kind !== "extracts") return undefined;
-    replay ??= deriveRegisters({ notaryState, rules, store }).then((derived) => resources.use(derived));
+    replay ??= deriveRegisters({ notaryState, rules, store, readBlindingSecret: blinding.readSecret }).then((derived) =>
+      resources.use(derived),
+    );
     const { replayStore } = await replay;
     return kind === "record" ? replayStore.readRecord(register, id)?.state : replayStore.listExtracts(register, id);
   }

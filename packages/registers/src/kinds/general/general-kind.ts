@@ -5,6 +5,7 @@ import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { isGranted, type RecordState } from "@attestry/core/register";
 import type { RecordReading, RegisterKind, Standing } from "../../model/register-kind.ts";
 import { listDigestOf } from "../../records/extracts/list-digest.ts";
+import { readPaper } from "../../store/state/hidden-papers.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { createStepDescriber, showSteps } from "../../views/document-step.ts";
 import { isLandRegister } from "../recorder/naming-instruments.ts";
@@ -61,15 +62,15 @@ function listLastChanges({ indexes }: ParcelLists): ChangedInstrument[] {
  * its list is compared with today's list. For any other, each later change among the instruments counts.
  */
 async function findInstrumentsChanged(
-  { reader, issuer }: ReadContext,
+  context: ReadContext,
   { register, number }: RecordState,
   { indexes, lastChange, formerSpans, isSettled }: ParcelLists,
 ): Promise<Standing["instrumentsChanged"]> {
   if (indexes.length === 0) return undefined;
   const digest = listDigestOf(indexes);
   let oldestCurrent = Number.POSITIVE_INFINITY;
-  for (const { entry } of ((await reader.readItem("extracts", register, number)) ?? []).toReversed()) {
-    const { statement } = await issuer.notaryState.log.readEntry(entry);
+  for (const { entry } of ((await context.reader.readItem("extracts", register, number)) ?? []).toReversed()) {
+    const statement = await readPaper(context, entry);
     if (statement.extract === undefined) continue;
     const { list } = standingMarksOf(statement);
     const isChangedSince = entry < (lastChange?.entryIndex ?? 0);

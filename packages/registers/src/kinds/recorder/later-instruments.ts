@@ -13,6 +13,7 @@ import { dayField, kindField } from "../../records/mentions.ts";
 import { decryptRecordTexts } from "../../records/record-texts.ts";
 import { readVoidingOrder } from "../../records/voiding-order.ts";
 import { exactRange, linkKey } from "../../store/index/index-keys.ts";
+import { readPaper } from "../../store/state/hidden-papers.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
 
@@ -189,7 +190,7 @@ export async function findLaterInstrumentsChanged(
 ): Promise<RecordStanding["instrumentsChanged"]> {
   let digests: (string | undefined)[] | undefined;
   for (const { entry } of ((await context.reader.readItem("extracts", register, number)) ?? []).toReversed()) {
-    const { list } = standingMarksOf((await context.issuer.notaryState.log.readEntry(entry)).statement);
+    const { list } = standingMarksOf(await readPaper(context, entry));
     if (list === undefined) continue;
     digests ??= (await listPublicLaterInstruments(context, register, number)).map((_, last, later) =>
       laterDigestOf(later.slice(0, last + 1)),

@@ -14,7 +14,6 @@ import {
   type RecordState,
   type RegisterParty,
   type Rules,
-  recordSubject,
   type Step,
   signPaper,
 } from "@attestry/core/register";
@@ -29,6 +28,7 @@ import { readPaperSubjects } from "../paper-marks.ts";
 import { checkUnexpired } from "../record-expiry.ts";
 import { findRegistration } from "./find-registration.ts";
 import { checkInForce, type IssueExtractOptions } from "./issue-extract.ts";
+import { readPaperProof, registerPaper } from "./register-paper.ts";
 
 const importedDateRule = { fields: ["date-of-registration"], parties: [] };
 
@@ -189,17 +189,21 @@ export async function issueCertificate(
       throw new AttestryError("CONFLICT_EXISTS", `${number} has just changed. Apply for a new certificate.`);
     await checkUnexpired(tx, storedRecord);
     await checkCurrentOnLedger(tx, storedRecord);
-    const claims = { contentType: "application/pdf", subject: recordSubject(register, number) };
-    const registerFile = async (file: Uint8Array, extraClaims: object): Promise<number> => {
-      const { index, leafHash } = await tx.issuer.register(file, { ...claims, ...extraClaims });
-      await tx.addExtract({ entry: index, leafHash, register, record: number, version });
-      return index;
-    };
+    const contentType = "application/pdf";
     const subjectsOf = await readPaperSubjects(tx, storedRecord);
-    const pagesIndex = await registerFile(pages, { also: [...authorSubjects(sha256(pages)), ...subjectsOf(pages)] });
-    const sealedPdf = sealPdf(pages, await notary.proofFile(pagesIndex));
-    const extract = { register, record: number, version, step: sha256(step.step) };
-    await registerFile(sealedPdf, { extract, also: [defaultSubject(digest), ...subjectsOf(sealedPdf)] });
+    const pagesPaper = await registerPaper(tx, storedRecord, {
+      file: pages,
+      contentType,
+      also: [...authorSubjects(sha256(pages)), ...subjectsOf(pages)],
+    });
+    const sealedPdf = sealPdf(pages, await readPaperProof(notary, pagesPaper));
+    await registerPaper(tx, storedRecord, {
+      file: sealedPdf,
+      contentType,
+      extract: { register, record: number, version, step: sha256(step.step) },
+      also: [defaultSubject(digest), ...subjectsOf(sealedPdf)],
+      factsDigest: digest,
+    });
     return sealedPdf;
   });
 }

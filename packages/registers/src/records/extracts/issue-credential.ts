@@ -3,8 +3,7 @@
 import { AttestryError, type PublicKey } from "@attestry/core";
 import { claimsOf, credentialContentType, issueCredential, signedPart } from "@attestry/core/credential";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { type RecordState, recordSubject } from "@attestry/core/register";
-import type { RegisteredEvent } from "@attestry/notary/internal/access";
+import type { RecordState } from "@attestry/core/register";
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { RegisterContext, WriteLock } from "../../store/state/register-context.ts";
 import { requireRecord } from "../../store/state/register-context.ts";
@@ -16,6 +15,7 @@ import { readPaperSubjects } from "../paper-marks.ts";
 import { readVoidingOrder } from "../voiding-order.ts";
 import { ageClaimsOf, listClaimedAges } from "./age-claims.ts";
 import { checkInForce } from "./issue-extract.ts";
+import { type RegisteredPaper, readPaperProof, registerPaper } from "./register-paper.ts";
 
 export interface IssueCredentialOptions {
   readonly notary: Pick<Notary, "proofFile">;
@@ -56,8 +56,8 @@ export function issueRecordCredential(
       ...ageClaimsOf(record, listClaimedAges(rules), today),
     ];
     const credential = await issueCredential({ ...metadata, claims }, tx.issuer.signer);
-    const { index } = await registerCredential(tx, storedRecord, credential);
-    return { credential, proof: await notary.proofFile(index) };
+    const paper = await registerCredential(tx, storedRecord, credential);
+    return { credential, proof: await readPaperProof(notary, paper) };
   });
 }
 
@@ -69,16 +69,13 @@ export async function registerCredential(
   tx: WriteLock,
   record: RecordState,
   credential: string,
-): Promise<RegisteredEvent> {
-  const { register, number, version } = record;
+): Promise<RegisteredPaper> {
+  const { number } = record;
   if ((await readVoidingOrder(tx, record)) !== undefined)
     throw new AttestryError("POLICY_FORBIDDEN", `${number} is void: no credentials are issued for it.`);
   if (await isUnderReview(tx, record))
     throw new AttestryError("POLICY_FORBIDDEN", `${number} is under review: no credentials are issued for it now.`);
   const also = (await readPaperSubjects(tx, record))(signedPart(credential));
-  const subject = recordSubject(register, number);
-  const claims = { contentType: credentialContentType, subject, ...(also.length > 0 && { also }) };
-  const { index, leafHash } = await tx.issuer.register(signedPart(credential), claims);
-  await tx.addExtract({ entry: index, leafHash, register, record: number, version });
-  return { index, leafHash };
+  const paper = { file: signedPart(credential), contentType: credentialContentType };
+  return registerPaper(tx, record, { ...paper, ...(also.length > 0 && { also }) });
 }

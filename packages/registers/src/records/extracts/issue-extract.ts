@@ -6,7 +6,6 @@
 import { isDeepStrictEqual } from "node:util";
 import {
   AttestryError,
-  decodeHex,
   defaultSubject,
   encodeCoseKey,
   encodeProofFile,
@@ -16,21 +15,18 @@ import {
   sha256,
   withTreeEvidence,
 } from "@attestry/core";
-import type { ExtractStatus, RegisterRecord } from "@attestry/core/client";
+import type { RegisterRecord } from "@attestry/core/client";
 import { correctionReasonField, expiredState, legalForceOf } from "@attestry/core/internal/register";
-import { extractKind } from "@attestry/core/map";
 import {
   encodeHistory,
   type History,
   hashesIn,
   isGranted,
+  isPublicRegister,
   type RecordState,
   type Rules,
-  recordSubject,
   signPaper,
-  versionStatus,
 } from "@attestry/core/register";
-import { findNewestEntry } from "@attestry/notary/internal/log";
 import type { Notary } from "@attestry/notary/internal/notary";
 import {
   buildExtractLink,
@@ -38,7 +34,6 @@ import {
   paperFactsOf,
   remainingQrBytes,
 } from "@attestry/notary/internal/pdf-text";
-import { toIsoTime } from "@attestry/platform/internal/system";
 import { findCancellations } from "../../model/corrected-history.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ExtractLists } from "../../model/register-kind.ts";
@@ -53,10 +48,11 @@ import { readPaperSubjects } from "../paper-marks.ts";
 import { hasExpired } from "../record-expiry.ts";
 import { findRecoveryRemarks } from "../recovery/read-recoveries.ts";
 import { readRelatedSteps } from "../related-steps.ts";
-import { isOrderPublic, publicVoidSubjects, readVoidingOrder, revokeAsVoid } from "../voiding-order.ts";
+import { publicVoidSubjects, readVoidingOrder } from "../voiding-order.ts";
 import { type PendingBlock, proveOnLedger } from "./ledger-proof.ts";
 import { laterDigestOf, listDigestOf } from "./list-digest.ts";
 import { listPendingForExtract } from "./list-pending.ts";
+import { readPaperProof, registerPaper } from "./register-paper.ts";
 
 export interface IssueExtractOptions {
   readonly notary: Pick<Notary, "find" | "extract" | "proofFile" | "origin" | "issuers">;
@@ -135,51 +131,6 @@ async function describeForStaff(context: ReadContext, register: string, number: 
   return { ...description, ...((await isUnderReview(context, record)) && { isUnderReview: true }) };
 }
 
-/**
- * @param fileHash SHA-256 of the extract
- * @throws NOT_FOUND
- */
-export async function findExtractByHash(
-  { reader, ruleBook, issuer, earlierIssuers }: ReadContext,
-  notary: IssueExtractOptions["notary"],
-  fileHash: string,
-): Promise<Omit<ExtractStatus, "since">> {
-  for (const name of [issuer.name, ...earlierIssuers.map((earlierIssuer) => earlierIssuer.issuer)]) {
-    const entry = await findNewestEntry(notary, { digest: decodeHex(fileHash), issuer: name });
-    const { extract } = entry?.statement ?? {};
-    const record = extract && (await reader.readRecord(extract.register, extract.record));
-    if (entry === undefined || extract === undefined || record === undefined) continue;
-    const { register, record: number, version } = extract;
-    const issuedAt = toIsoTime(entry.statement.issuedAt ?? entry.registeredAt);
-    const status = versionStatus(record, version, ruleBook.current(register).rules);
-    return { register, number, version, standing: status, issuedAt, entryIndex: entry.index };
-  }
-  throw new AttestryError("NOT_FOUND", "This notary has issued no extract with that thumbprint.");
-}
-
-/**
- * Returns the log entry of this notary's newest extract of that version of the record, if there is one.
- * @param factsHash only the extract whose QR code has signed facts with this SHA-256, or with these first six bytes of it
- */
-export async function findExtractOfVersion(
-  { issuer }: ReadContext,
-  { register, number, version }: Pick<RecordState, "register" | "number" | "version">,
-  factsHash?: string,
-): Promise<number | undefined> {
-  const factsSubject = factsHash === undefined ? undefined : defaultSubject(decodeHex(factsHash));
-  for (const index of (
-    await issuer.notaryState.listEventIndexes(extractKind, recordSubject(register, number))
-  ).reverse()) {
-    const { extract, also = [] } = (await issuer.notaryState.log.readEntry(index)).statement;
-    if (
-      extract?.version === version &&
-      (factsSubject === undefined || also.some((subject) => subject.startsWith(factsSubject)))
-    )
-      return index;
-  }
-  return undefined;
-}
-
 async function renderExtract(
   context: ReadContext,
   record: RegisterRecord,
@@ -207,6 +158,7 @@ async function renderExtract(
     language,
     base: baseUrl,
     fragment,
+    isRecordHidden: !isPublicRegister(currentRules),
     now: issuedAt,
   });
   const listDigest = parcelIndexes.length === 0 ? laterDigestOf(laterInstruments) : listDigestOf(parcelIndexes);
@@ -238,7 +190,7 @@ async function registerExtract(
   { pdf, shownRecord, factsDigest, listDigest }: RenderedExtract,
   { notary, describeRecord: describeOwnRecord }: IssueExtractOptions,
 ): Promise<IssuedExtract | PendingBlock> {
-  const { reader, issuer } = tx;
+  const { reader } = tx;
   const { register, number, version } = record;
   const lastStep = (await reader.readSteps(register, number)).at(-1);
   if (lastStep === undefined) throw new AttestryError("FATAL_CORRUPT", `${number} has no steps. Run attestry audit.`);
@@ -252,7 +204,6 @@ async function registerExtract(
   if (onLedger !== undefined && "awaitFinal" in onLedger) return onLedger;
   const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
   const extract = { register, record: number, version, step: sha256(lastStep.step) };
-  const claims = { contentType: "application/pdf", subject: recordSubject(register, number), extract };
   const { rules } = tx.ruleBook.current(register);
   const voidedBy = await readVoidingOrder(tx, record);
   const subjectsOf = await readPaperSubjects(tx, record, listDigest);
@@ -262,12 +213,9 @@ async function registerExtract(
       ...publicVoidSubjects(rules, voidedBy, sha256(file)),
       ...subjectsOf(file),
     ];
-    const { index, leafHash } = await issuer.register(file, { ...claims, also });
-    // The statement names the record, so in a closed register a revocation would tell everybody that it is void.
-    if (voidedBy !== undefined && isOrderPublic(rules))
-      await revokeAsVoid(tx, rules, { subject: claims.subject, leafHash, order: voidedBy });
-    else await tx.addExtract({ entry: index, leafHash, register, record: number, version });
-    const { statement, evidence, receipts, later } = parseProofFile(await notary.proofFile(index));
+    const contentType = "application/pdf";
+    const paper = await registerPaper(tx, record, { file, contentType, extract, also, factsDigest, voidedBy });
+    const { statement, evidence, receipts, later } = parseProofFile(await readPaperProof(notary, paper));
     return encodeProofFile({
       statement,
       evidence: {

@@ -9,6 +9,7 @@ import { createLock } from "@attestry/core/lock";
 import type { RecordState } from "@attestry/core/register";
 import { selectRows } from "@attestry/platform/internal/sql";
 import type { RegisterStore, StoredExtract } from "../../store/register-store.ts";
+import { readPaper } from "../../store/state/hidden-papers.ts";
 import { hasEnded, type PaperEnding, publicEndingOf } from "../../store/state/paper-endings.ts";
 import type { ReadContext, RegisterContext } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
@@ -64,13 +65,13 @@ async function findEndedPapers(
 
 /** The record's papers, if it has expired. An extract that was issued afterwards says so itself, and stays true. */
 async function findExpiredPapers(context: ReadContext, record: RecordState, today: string): Promise<StoredExtract[]> {
-  const { reader, issuer, timeZone = "UTC" } = context;
+  const { reader, timeZone = "UTC" } = context;
   const { register, number } = record;
   const lastDay = await lastDayOf(context, record);
   if (lastDay === undefined || !isExpiredOn(lastDay, today)) return [];
   const papers: StoredExtract[] = [];
   for (const paper of (await reader.readItem("extracts", register, number)) ?? []) {
-    const { issuedAt = 0, extract } = (await issuer.notaryState.log.readEntry(paper.entry)).statement;
+    const { issuedAt = 0, extract } = await readPaper(context, paper.entry);
     if (extract === undefined || !(issuedAt > endOfDay(lastDay, timeZone))) papers.push(paper);
   }
   return papers;

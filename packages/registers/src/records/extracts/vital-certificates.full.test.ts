@@ -46,7 +46,7 @@ test("two worlds: the papers of an adopted child are those of a child whose reco
       .split("~")
       .slice(1, -1)
       .map((part) => JSON.parse(Buffer.from(part, "base64url").toString()).slice(1));
-    const { entryIndex: _, ...oldStatus } = await anybody.extractStatus(encodeHex(sha256(oldPaper)));
+    const { entryIndex, ...oldStatus } = await anybody.extractStatus(encodeHex(sha256(oldPaper)));
     return {
       // The code comes from a random salt, and its width can move the other lines by a column.
       text: textOf(paper)
@@ -57,7 +57,7 @@ test("two worlds: the papers of an adopted child are those of a child whose reco
       proof: { subject: statement.subject, extract: statement.extract, hasHistory: evidence?.history !== undefined },
       claims: claims.filter(([name]) => !name.startsWith("entitled")),
       oldStatus,
-      standing: await anybody.standing("births", "B-2023-1"),
+      standing: await anybody.standing("births", "B-2023-1", entryIndex),
     };
   }
   const adopted = await issuePapers(true);

@@ -100,8 +100,16 @@ export async function draftSteps(
     const rules = draftContext.rulesOf(register);
     for (const record of recordsAfter)
       for (const paper of draftRecord(draft, record, rules, lastingPapers))
-        entries.push(createEndingEntry(paper, voiding?.ending ?? publicEndingOf(rules, record.state)));
-    if (voiding !== undefined) for (const copy of voiding.copies) entries.push(createEndingEntry(copy, voiding.ending));
+        entries.push(
+          createEndingEntry(
+            logSubjectOf(rules, paper.record),
+            paper,
+            voiding?.ending ?? publicEndingOf(rules, record.state),
+          ),
+        );
+    if (voiding !== undefined)
+      for (const copy of voiding.copies)
+        entries.push(createEndingEntry(logSubjectOf(rules, copy.record), copy, voiding.ending));
     if (application !== undefined) {
       await draftApplication(draft, application);
       await draftSuccessorFollowers(draftContext, recordsAfter);

@@ -2,7 +2,7 @@
 import { sha256 } from "@attestry/core";
 import { type EndReason, outdatedContentType, standingSubjects } from "@attestry/core/internal/proofs";
 import { canHideRecords, forceOf } from "@attestry/core/internal/register";
-import { isGranted, type Rules, recordSubject } from "@attestry/core/register";
+import { isGranted, type Rules } from "@attestry/core/register";
 import type { EventKind } from "@attestry/notary/internal/access";
 import type { StoredExtract } from "../register-store.ts";
 import type { DraftEntry } from "./register-entries.ts";
@@ -53,8 +53,12 @@ export function endingClaimsOf(subject: string, leafHash: Uint8Array, { reason, 
   return { contentType: outdatedContentType, subject, relation, ...(!isPlain && { also }) };
 }
 
-export function createEndingEntry({ register, record, entry, leafHash }: LoggedPaper, ending: PaperEnding): DraftEntry {
-  const about = endingClaimsOf(recordSubject(register, record), leafHash, ending);
+export function createEndingEntry(
+  subject: string,
+  { register, entry, leafHash }: LoggedPaper,
+  ending: PaperEnding,
+): DraftEntry {
+  const about = endingClaimsOf(subject, leafHash, ending);
   const emptyFields = { body: new Uint8Array(), after: [], changes: [], facts: [] };
   return { kind: "outdated", register, number: entry, about, needsNoPadding: true, ...emptyFields };
 }

@@ -107,8 +107,9 @@ export interface RegisterWriter {
 
   /**
    * Records an extract, so that it is marked as outdated when its record changes. Return the extract only after this.
+   * @param codeFact the name of a fact that is to lead to its entry (`codeFactName`)
    */
-  addExtract(extract: StoredExtract): Promise<void>;
+  addExtract(extract: StoredExtract, codeFact?: string): Promise<void>;
   /** Ends these papers of one record in the log, without a step. */
   endExtracts(extracts: readonly StoredExtract[], ending: PaperEnding): Promise<void>;
   /** Begins subscriptions to alerts, or lets them follow further records. The write lock must cover those records. */
@@ -298,12 +299,15 @@ export function createRegisterWriter(
     dropProposals: (register, keptProposals) =>
       updateItem({ kind: "proposals", register, id: "" }, () => keptProposals),
 
-    addExtract(extract) {
-      const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
-      return updateItem(item, (extracts = []) =>
-        [...extracts.filter(({ entry }) => entry !== extract.entry), extract].sort((a, b) => a.entry - b.entry),
-      );
-    },
+    addExtract: (extract, codeFact) =>
+      writeState(extract.register, async (draft) => {
+        const item = { kind: "extracts", register: extract.register, id: extract.record } as const;
+        await updateDraft(draft, item, (extracts = []) =>
+          [...extracts.filter(({ entry }) => entry !== extract.entry), extract].sort((a, b) => a.entry - b.entry),
+        );
+        if (codeFact === undefined) return;
+        draft.addFact((await prover.readFacts([codeFact]))[0] as Fact, encodeUtf8(String(extract.entry).padEnd(32)));
+      }),
     async endExtracts(extracts, ending) {
       const [firstExtract] = extracts;
       if (firstExtract === undefined) return;
@@ -312,7 +316,8 @@ export function createRegisterWriter(
         await updateDraft(draft, item, (storedExtracts = []) =>
           storedExtracts.filter(({ entry }) => !extracts.some((revokedExtract) => revokedExtract.entry === entry)),
         );
-        const endings = extracts.map((extract) => createEndingEntry(extract, ending));
+        const subject = logSubjectOf(rulesOf(item.register), item.id);
+        const endings = extracts.map((extract) => createEndingEntry(subject, extract, ending));
         return [...endings, createStateEntry(firstExtract.register, draft.takeChanges())];
       });
     },

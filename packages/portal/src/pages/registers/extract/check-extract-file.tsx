@@ -7,6 +7,7 @@ import { FileDrop } from "../../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../../parts/hash-dropped-file.ts";
 import { Time } from "../../../parts/time.tsx";
 import { VerdictBanner, type VerdictWords } from "../../../parts/verdict-banner.tsx";
+import { extractOf } from "../../../parts/verdict-box.ts";
 import { useShell } from "../../../shell.ts";
 import { loadTrustInput } from "../../../verify/trust-store.ts";
 import { requestVerification } from "../../../verify/verifier.ts";
@@ -18,13 +19,24 @@ export interface CheckExtractFileProps {
   readonly words: (typeof en)["paper"];
   readonly verdicts: VerdictWords;
   /** The extract that the page is about. */
-  readonly extract: Pick<ExtractStatus, "register" | "number" | "version">;
+  readonly extract: ExtractName;
+}
+
+type ExtractName = Required<Pick<ExtractStatus, "register" | "number" | "version">>;
+
+/**
+ * The server does not name the record of a hidden extract, but the file's own proof does.
+ * @param version for a certificate, whose proof names none
+ */
+function nameByProof({ report }: VerifyResult, version: number): ExtractName {
+  const [, register = "", number = ""] = /^register:([^/]+)\/(.+)$/s.exec(report?.statement?.subject ?? "") ?? [];
+  return { register, number, version: Number(extractOf(report)?.[1] ?? version) };
 }
 
 export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileProps): VNode {
   const { mismatch } = useShell().words.problem;
   const [message, setMessage] = useState<string>();
-  const [matchedExtract, setMatchedExtract] = useState<ExtractStatus>();
+  const [matchedExtract, setMatchedExtract] = useState<ExtractStatus & ExtractName>();
   const [verifyResult, setVerifyResult] = useState<VerifyResult>();
   const compare = async (files: readonly File[]): Promise<void> => {
     setMatchedExtract(undefined);
@@ -36,7 +48,8 @@ export function CheckExtractFile({ words, verdicts, extract }: CheckExtractFileP
       const status = await registers.extractStatus(hash);
       const result = await requestVerification({ notary: location.origin, trust: loadTrustInput(), hash, file });
       if (result.standing.state !== "in_force") setVerifyResult(result);
-      if (["verified", "superseded", "revoked"].includes(result.verdict)) setMatchedExtract(status);
+      if (["verified", "superseded", "revoked"].includes(result.verdict))
+        setMatchedExtract({ ...nameByProof(result, extract.version), ...status });
     } catch (error) {
       const code = isAttestryError(error) ? error.code : undefined;
       if (code === "NOT_FOUND") setMessage(words.unknown);

@@ -3,9 +3,11 @@
  * names that it shows come from the address's fragment, which no server gets.
  */
 
-import { isAttestryError, type Verdict } from "@attestry/core";
+import { encodeHex, isAttestryError, type Verdict } from "@attestry/core";
 import type { RegisterRecord, Standing, VersionStatus } from "@attestry/core/client";
 import { freezesLinks } from "@attestry/core/internal/draft";
+import { ifValid } from "@attestry/core/internal/fallback";
+import { parsePaper } from "@attestry/core/internal/register";
 import { standingOfVersion } from "@attestry/core/internal/standing";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
@@ -53,18 +55,20 @@ async function loadExtractStatus(
   register: string,
   number: string,
   version: number,
-  hasFacts: boolean,
+  fragment: string,
   code: string | undefined,
 ): Promise<ExtractPageData> {
   const rules = await fetchRules(register);
   if (!Number.isSafeInteger(version) || version < 1) return { status: undefined, rules };
   try {
     const record = isPublicRegister(rules) ? await registers.record(register, number) : undefined;
-    const status = await registers.versionStatus(register, number, version, code);
-    if (hasFacts) return { status, record, rules };
+    // The server knows a hidden record only by the hash of the paper's facts, or by the code that is printed on it.
+    const factsHash = ifValid(() => encodeHex(parsePaper(fragment).digest));
+    const status = await registers.versionStatus(register, number, version, factsHash ?? code);
+    if (fragment !== "") return { status, record, rules };
 
     // A hidden record does not say that it is in force, but a current certificate of it does.
-    const { isClosed, ...answer } = await registers.standing(register, number);
+    const { isClosed, ...answer } = await registers.standing(register, number, status.entryIndex);
     const standing = standingOfVersion(status.standing, {
       ...answer,
       ...(isClosed && !status.isCertificate && { isClosed }),
@@ -151,7 +155,7 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
   const { value, problem, times, isOld } = useCurrentAnswer(
     () =>
       Promise.all([
-        loadExtractStatus(register, number, version, fragment !== "", code),
+        loadExtractStatus(register, number, version, fragment, code),
         loadFacts(register, number, version, fragment),
       ]),
     `${route.path} ${version} ${code} ${fragment}`,
