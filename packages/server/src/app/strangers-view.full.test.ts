@@ -21,7 +21,8 @@ const records = [
 const secretNames = new RegExp([...fileNumbers, ...records.map(({ number }) => number)].join("|"));
 
 /** The only values that two entries may have in common. They are the same whichever record an act concerns. */
-const commonValues = /^(vault:\*|register:\*|administration|application\/[\w.+-]+|supersedes|the record has changed since)$/;
+const commonValues =
+  /^(vault:\*|register:\*|administration|application\/[\w.+-]+|supersedes|the record has changed since)$/;
 
 type Act = () => Promise<unknown>;
 
@@ -137,7 +138,9 @@ test("a stranger cannot link a viewing, export, hold, erasure, extract, certific
 
   await t.test("the size of an entry tells nothing of its record or its act", () => {
     const actStatements = newStatements.filter(({ contentType = "", hidden }) => hidden || /custody/.test(contentType));
-    const sizes = new Map(actStatements.map(({ contentType, entry }) => [`${contentType} ${entry.length}`, contentType]));
+    const sizes = new Map(
+      actStatements.map(({ contentType, entry }) => [`${contentType} ${entry.length}`, contentType]),
+    );
     assert.deepEqual([...sizes.values()].sort(), [
       "application/dc+sd-jwt",
       "application/pdf",
@@ -160,10 +163,22 @@ test("a stranger cannot link a viewing, export, hold, erasure, extract, certific
   });
 
   await t.test("each chain of custody is complete, and the audit passes", async () => {
-    const context = { notary: createNotaryClient({ url: server.url }), trust: trustIn(server.notary), origin: server.notary.origin };
+    const context = {
+      notary: createNotaryClient({ url: server.url }),
+      trust: trustIn(server.notary),
+      origin: server.notary.origin,
+    };
     for (const [position, { id }] of files.entries()) {
       const events = await checkCustody(id, await vault.custody(id), context);
-      const actions = ["exported", "held", "read", "reclassified", "released", "stored", ...(position === 0 ? ["erased"] : [])];
+      const actions = [
+        "exported",
+        "held",
+        "read",
+        "reclassified",
+        "released",
+        "stored",
+        ...(position === 0 ? ["erased"] : []),
+      ];
       assert.deepEqual(
         events.map(({ event, status }) => `${event?.action} ${status}`).sort(),
         actions.map((action) => `${action} holds`).sort(),

@@ -1,11 +1,5 @@
 /** Finds the entry of an extract or certificate. Whoever does not hold a hidden one must not learn its record. */
-import {
-  AttestryError,
-  decodeHex,
-  decodeUtf8,
-  defaultSubject,
-  type Statement,
-} from "@attestry/core";
+import { AttestryError, decodeHex, decodeUtf8, defaultSubject, type Statement } from "@attestry/core";
 import { extractKind } from "@attestry/core/map";
 import { type RecordState, recordSubject } from "@attestry/core/register";
 import { findNewestEntry } from "@attestry/notary/internal/log";

@@ -21,7 +21,8 @@ async function openWithOrder(t: TestContext) {
 test("an extract proves its record offline, and only with its own opening", async (t) => {
   const { server, admin } = await openWithOrder(t);
   const { pdf, proof } = await admin.extract(register, "F2");
-  const verifyWith = (given: Uint8Array) => verify({ proof: given, digest: sha256(pdf), trust: trustIn(server.notary) });
+  const verifyWith = (given: Uint8Array) =>
+    verify({ proof: given, digest: sha256(pdf), trust: trustIn(server.notary) });
 
   const { verdict, statement, checks } = await verifyWith(proof);
   assert.deepEqual([verdict, statement?.subject], ["verified", "register:court-orders/F2"]);
@@ -47,7 +48,9 @@ test("the extract of an ended order is not in force, even if its holder removes 
 
 test("a credential without its proof file has the standing of its record", async (t) => {
   const { server, court } = await openWithOrder(t);
-  const credential = encodeUtf8((await createRegisterDataClient({ url: server.url, token: server.token }).credential(register, "F2")).credential);
+  const credential = encodeUtf8(
+    (await createRegisterDataClient({ url: server.url, token: server.token }).credential(register, "F2")).credential,
+  );
   assert.equal((await judgeAsOfficer(server, credential)).standing.state, "in_force");
   await court.take("F2", "set-aside");
   const { standing } = await judgeAsOfficer(server, credential);
