@@ -48,14 +48,14 @@ async function start(t: TestContext) {
   return { server, id, admin, vault, staff, hire, lee, leeId, handles, whileRendering };
 }
 
-test("why a copy was made for one case is withheld from the other, in its proof's custody too", options, async (t) => {
+test("who made a copy for one case is withheld from the other, in its proof's custody too", options, async (t) => {
   const { id, vault, hire, lee } = await start(t);
   const copy = await lee.redact(id, request);
   const proof = (await vault.object(copy)).parts?.[0]?.id ?? assert.fail();
   const bo = await hire("Bo", "custodian:B");
   for (const ref of [copy, proof]) {
     assert.doesNotMatch(JSON.stringify(await bo.custody(ref)), /Smith|Lee/);
-    assert.match(JSON.stringify(await lee.custody(ref)), /Smith/);
+    assert.match(JSON.stringify(await lee.custody(ref)), /Lee/);
   }
 });
 

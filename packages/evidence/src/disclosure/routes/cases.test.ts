@@ -172,7 +172,7 @@ test("an exhibit of two cases", async (t) => {
     await vault.fileWithSource(forJuvenile, video, { who: "Ana", purpose: "Juvenile release", caseId });
     await vault.fileWithSource(forEither, video, { who: "Ana", purpose: "Juvenile, perhaps" });
     const exhibits = [forJuvenile, forEither];
-    assert.match((await send(adult, "packages", requestOf({ exhibits }))).body, /Play or show it first/);
+    assert.match((await send(adult, "packages", requestOf({ exhibits }))).body, /play or show it there/);
     for (const id of exhibits) await vault.read(id, { who: "Ana", purpose: "review" }, { start: 0, end: 0 });
     assert.doesNotMatch((await pack(adult, { exhibits })).text, secret);
     assert.match((await pack(juvenile, { exhibits: [forJuvenile] })).text, /Juvenile release/);

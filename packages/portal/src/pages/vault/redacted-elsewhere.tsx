@@ -113,7 +113,7 @@ function ElsewhereForm({ context, object, onDone }: RedactedElsewhereProps): VNo
       <TextField
         id="elsewhere-purpose"
         label={words.purpose}
-        hint={context.words.access.purposeHint}
+        hint={context.words.actions.purposeHint}
         error={shownErrors.purpose}
         value={purpose}
         onInput={setPurpose}
