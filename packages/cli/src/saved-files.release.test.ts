@@ -98,7 +98,7 @@ describe("saved files", () => {
     for (const name of ["nfd", "no-break-space", "trailing-space"]) {
       writeFileSync(join(here.home, name), `subject ${name}`);
       const made = await run(
-        ["notarize", name, "--subject", readFileSync(at(`subjects/${name}`), "utf8"), ...notaryArgs],
+        ["notarize", name, "--subject", readFileSync(at(`subjects/${name}`), "utf8"), "--add-page", ...notaryArgs],
         here,
       );
       assert.equal(made.code, 0, made.stderr);

@@ -26,6 +26,7 @@ import { buildReport, judgeExhibit } from "../verify/judge-exhibit.ts";
 import { listDifferences } from "../verify/manifest-tracker.ts";
 import { type FileOutcome, writeProof } from "./file-outcome.ts";
 import type { NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
+import { readProofStatus } from "./proof-status.ts";
 import { registerStatement } from "./register-statements.ts";
 import { newProofPathFor, proofPathFor, signDigest } from "./sign-file.ts";
 
@@ -174,6 +175,13 @@ async function checkEarlierManifest(
   const bytes = existsSync(file.path) ? readManifest(file.path) : new Uint8Array();
   const proof = existsSync(proofPath) ? readProofBytes(proofPath) : new Uint8Array();
   const digest = sha256(bytes);
+  // No reason may replace the manifest of another folder that shares the folder of proofs.
+  if (out !== undefined && readProofStatus(proofPath, digest, {}) === "changed")
+    throw manifestError(
+      file,
+      `was not written, since ${proofPath} is the proof of another manifest. Use another --out for this folder, or restore its manifest.`,
+    );
+
   const contact = reachNotary({ url: server });
   const context = { pins: loadPinStore(data), reach: () => contact };
   const {

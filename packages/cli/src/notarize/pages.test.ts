@@ -87,3 +87,11 @@ test("a proof that another run has written meanwhile, for a file of the same nam
   const outcome = writeProof(file, dirname(proofPath), digest, registration, { keepsOtherProof: true });
   assert.deepEqual([outcome.status, readFileSync(proofPath)], ["failed", proof]);
 });
+
+test("the manifest of another folder that shares --out is not replaced", async () => {
+  for (const name of ["north/a.txt", "south/b.txt"]) write(name);
+  await count("notarize", "north", "--manifest", "--out", "cases");
+
+  const results = await count("notarize", "south", "--manifest", "--out", "cases", "--reason", "it asked for one");
+  assert.deepEqual(results, { notarized: 1, VERIFY_DIGEST: 1 });
+});

@@ -138,7 +138,9 @@ export async function hasOnlyThese(
   hashes: AsyncIterable<string>,
 ): Promise<boolean> {
   const entries = await retryWhileUnavailable(() => entrySourceOf(notary).list({ subject, issuer }, Infinity));
-  const files = entries.filter((entry) => mayBeInForce(entry) && entry.contentType !== manifestContentType);
+  const files = entries.filter(
+    (entry) => entry.subject === subject && mayBeInForce(entry) && entry.contentType !== manifestContentType,
+  );
   const unmatched = new Set(files.map(({ hash, original }) => original ?? hash));
 
   for await (const hash of hashes) {

@@ -90,7 +90,7 @@ export function existingProofError(
 function describeChange(path: string, proofPath: string): string {
   const replace = `attestry notarize ${quotePath(path)} --supersedes ${quotePath(proofPath)} --reason WHY`;
   if (resolve(dirname(proofPath)) === resolve(dirname(path)))
-    return `${path} changed since its proof (${proofPath}), and was not notarized again. If it is another document, move that proof away. If it is a new version: ${replace}`;
+    return `${path} changed since its proof (${proofPath}), and was not notarized again. If it is another document, or the earlier file is revoked, move that proof away. If it is a new version: ${replace}`;
   return `${proofPath} is a proof of other content than ${path}, which was not notarized. If the proof belongs to a file of the same name in another folder, use another --out for this folder. If the file is a new version: ${replace}`;
 }
 

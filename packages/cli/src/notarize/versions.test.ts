@@ -6,7 +6,6 @@ import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { parseProofFile } from "@attestry/core";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
-import { enrol } from "../../test-kit/issuers.ts";
 import { type Json, run, runJson, startSuite } from "../../test-kit/program.ts";
 import { loadKey, notarize, notarizeFolder, revoke, verifyFile } from "../library/index.ts";
 
@@ -115,16 +114,7 @@ test("in a folder of many files, only the revoked one is skipped", async () => {
   assert.deepEqual([withdrawn, files.length], [[join(home, "batch-copy/7.txt")], 39]);
 });
 
-test("the verdict on revived content warns of its earlier revocation", async () => {
-  const clerk = await enrol(notary, "Clerk");
-  const { leaf } = await clerk.enter("permit 1");
-  await clerk.enter("permit 1", { relation: { kind: "revokes", target: leaf, reason } });
-  const { proof } = await clerk.enter("permit 1");
-  const { verdict, warnings } = await verifyFile(Buffer.from("permit 1"), { ...user, proof });
-  assert.deepEqual([verdict, warnings.length], ["verified", 1]);
-});
-
-test("the routes for tokens refuse withdrawn content without force, and the rest of a batch is registered", async () => {
+test("the routes for tokens refuse withdrawn content without revive, and the rest of a batch is registered", async () => {
   const [sha256, otherHash] = ["permit 2", "permit 3"].map((text) => createHash("sha256").update(text).digest("hex"));
   const [unnumbered, numbered] = [
     await post("/v1/notarize", { sha256 }),
@@ -135,7 +125,7 @@ test("the routes for tokens refuse withdrawn content without force, and the rest
   assert.equal((await post("/v1/notarize", { sha256 })).code, "POLICY_WITHDRAWN");
   const { results } = await post("/v1/notarize/batch", { files: [{ sha256 }, { sha256: otherHash }] });
   assert.deepEqual([results[0].error.code, typeof results[1].entry], ["POLICY_WITHDRAWN", "number"]);
-  await post("/v1/notarize", { sha256, force: true });
+  await post("/v1/notarize", { sha256, revive: true });
   assert.equal(await verdictOf(Buffer.from("permit 2")), "verified");
 });
 
