@@ -93,7 +93,7 @@ test("a manifest reveals an added file, and one removed with its proof, also in 
   remove("case/a.txt");
   write("case/note.txt");
   writeFileSync(at("case/b.txt"), "changed");
-  await attestry("notarize", "case/note.txt", "case/b.txt", "--force");
+  await attestry("notarize", "case/note.txt", "case/b.txt", "--force", "--subject", "2026-1187", "--add-page");
   const names = globSync("case/**/*.*", { cwd: home });
   writeFileSync(at("case.zip"), testZip(names.map((name) => [name, readFileSync(at(name))])));
   const manifest = { listed: 5, missing: ["a.txt"], added: ["note.txt"], changed: ["b.txt"], unchecked: [] };
