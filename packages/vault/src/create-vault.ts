@@ -172,6 +172,7 @@ export async function createVault(
     rotateKeys: rotation.rotate,
     readKeyState: rotation.readKeyState,
     readObject: lookup.readObject,
+    listStoredFor: lookup.listStoredFor,
     find: createObjectSearch({ ...caseDeps, feedVehicles }),
     readCustodyEvents: lookup.readCustodyEvents,
     readCustodyByCase: (ref) => readCustodyByCase(caseDeps, ref),

@@ -13,7 +13,7 @@ import type { VaultOptions } from "./vault-options.ts";
 /** The most objects with one hash that are looked up; far more than anybody stores. */
 const maxObjectsPerHash = 1000;
 
-export interface ObjectLookup extends Pick<Vault, "readObject" | "readCustodyEvents"> {
+export interface ObjectLookup extends Pick<Vault, "readObject" | "readCustodyEvents" | "listStoredFor"> {
   /** The objects with that id or hash: those that are not erased first, and newest first within each group. */
   findAll(ref: string): Promise<ProvedObject[]>;
   /**
@@ -77,6 +77,17 @@ export function createObjectLookup(reader: ObjectReader, notary: VaultOptions["n
     },
 
     readObject: async (ref) => toVaultObject(await findLatest(ref)),
+
+    async listStoredFor({ digest, issuer, subject }) {
+      await notary.state.refresh();
+      const objects: VaultObject[] = [];
+      for (const { facts } of (await reader.histories.readComplete(subject)).values()) {
+        if (!equalBytes(facts.contentHash, digest) || isCaseFile(facts)) continue;
+        if ((await notary.state.readEntry(facts.entryIndex)).statement.issuer === issuer)
+          objects.push(toVaultObject(facts));
+      }
+      return objects.sort((a, b) => b.storedIndex - a.storedIndex);
+    },
 
     async readCustodyEvents(ref: string): Promise<CustodyRecord[]> {
       const objects = await findAll(ref);

@@ -4,7 +4,7 @@
  * those events.
  */
 
-import type { CustodyAct } from "@attestry/core";
+import type { CustodyAct, Statement } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import type { EarlierIssuer, EventKind, Permission, Principal } from "@attestry/notary/internal/access";
 import type { ObjectFacts, ObjectQuery, UploadContent } from "./catalogue/catalogue.ts";
@@ -351,6 +351,11 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   reclassify(ref: string, recordClass: string, actor: Actor): Promise<VaultObject>;
 
   readObject(ref: string): Promise<VaultObject>;
+  /**
+   * The objects that were stored with this issuer's entries of that content and subject, newest first, also the erased
+   * ones. None can be missing.
+   */
+  listStoredFor(file: Pick<Statement, "digest" | "issuer" | "subject">): Promise<VaultObject[]>;
   /** The exhibit that the object is, or is a part of. */
   readExhibit(ref: string): Promise<Exhibit>;
   /** As `readExhibit`, without the files that the upgrade has yet to separate from it. */

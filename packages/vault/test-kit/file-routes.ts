@@ -53,11 +53,12 @@ export const inRegister = (route: string): string => route.replace(" ", " /v1/re
 export const otherFileRoutes: Readonly<Record<string, readonly string[]>> = {
   "has a case of its own in the test": [
     ...["GET /v1/objects", "POST /v1/export", "POST /v1/vault/sweep", "GET /v1/packages/:id"],
+    "GET /v1/files/:entry",
     ...["GET /v1/disclosures", "POST /v1/disclosures/:id/withdrawal"],
     ...["GET /receive/:id/contents", "GET /receive/:id/package.zip", inRegister("POST records/:number/erasures")],
   ],
   "only adds a file": [
-    ...["PUT /v1/objects/:hash", "POST /v1/uploads", "POST /v1/uploads/:id/commit", "POST /v1/uploads/:id/label"],
+    ...["POST /v1/uploads", "POST /v1/uploads/:id/commit", "POST /v1/uploads/:id/label"],
     ...["DELETE", "GET", "HEAD", "PATCH"].map((method) => `${method} /v1/uploads/:id`),
     ...["POST applications/:application/documents", "POST records/:number/rescans", "POST scans"].map(inRegister),
     "POST /v1/uploads/:id/store",

@@ -2686,6 +2686,19 @@ export interface StepCountsQuery {
   readonly per?: "day" | "month" | "year";
 }
 
+/** A file that is notarized and stored */
+export interface StoredFile {
+  /** The entry's number in the log */
+  readonly entry: number;
+  /** The proof file, in base64 */
+  readonly proof: string;
+  /** After a revocation or replacement: your other entries that it has ended, if any */
+  readonly alsoEnded?: readonly number[];
+  /** After a revocation or replacement: your entries of that content or record number that stay in force, if any */
+  readonly stillInForce?: readonly number[];
+  readonly object: VaultObject;
+}
+
 /** The caller's unfinished redaction of an object */
 export interface StoredRedactionDraft {
   /** 0 before the first. When writing, the one to replace */

@@ -4,6 +4,7 @@ export type * from "./api-types.ts";
 export { type CounterClient, createCounterClient } from "./counter-client.ts";
 export { createDeviceClient, type DeviceClient, type DeviceRun } from "./device-client.ts";
 export { createFeedClient, type FeedClient } from "./feed-client.ts";
+export { createFileClient, type FileClient, type FileDownload, type NewFile } from "./file-client.ts";
 export { createGuardClient, type GuardClient } from "./guard-client.ts";
 export type { HttpOptions } from "./http.ts";
 export type { Standing } from "./judge/standing-types.ts";

@@ -31,8 +31,8 @@ export interface UploadState {
 }
 
 export interface NewUpload {
-  /** Bytes of content. */
-  readonly size: number;
+  /** Bytes of content. Undefined if that is not known yet: the upload is then complete when it is committed. */
+  readonly size: number | undefined;
   readonly contentType?: string;
   readonly recordClass?: string;
 }
@@ -225,7 +225,7 @@ export function createVaultClient(options: HttpOptions): VaultClient {
       const metadata = encodeMetadata({ contentType, recordClass });
       const headers = {
         ...tusHeaders,
-        "upload-length": String(size),
+        ...(size === undefined ? { "upload-defer-length": "1" } : { "upload-length": String(size) }),
         ...(metadata && { "upload-metadata": metadata }),
       };
       const { headers: responseHeaders } = await sendStreaming({ path: "/v1/uploads", method: "POST", headers });
@@ -380,7 +380,7 @@ async function* withHashCheck(ref: string, content: AsyncIterable<Uint8Array>): 
 }
 
 /** @throws UNAVAILABLE_SERVER when the answer breaks off */
-async function* streamBody({ body, headers }: Response): AsyncGenerator<Uint8Array> {
+export async function* streamBody({ body, headers }: Response): AsyncGenerator<Uint8Array> {
   const length = Number(headers.get("content-length"));
   const reader = body?.getReader(); // not every browser can iterate over a stream
   let bytesRead = 0;

@@ -6,12 +6,14 @@ import { can, isRole, localPrincipal, type Permission, permissions, permissionsO
 const expected: Readonly<Record<Permission, string>> = {
   //                 reader, creator, custodian, administrator, auditor, registrar, device, issuer
   "object:read": "ynynnnnn",
+  "object:download": "ynynnnny",
+  "object:upload": "nyynnnyy",
   "object:store": "nyynnnyn",
   "object:export": "nnynnnnn",
   "object:hold": "nnynnnnn",
   "object:classify": "nnynnnnn",
   "object:erase": "nnynnnnn",
-  "class:read": "nyyyynyn",
+  "class:read": "nyyyynyy",
   "vault:manage": "nnnynnnn",
   "custody:read": "nnynynnn",
   "issuer:manage": "nnnynnnn",

@@ -25,6 +25,8 @@ export type Role = (typeof roles)[number];
 
 export const permissions = [
   "object:read",
+  "object:download",
+  "object:upload",
   "object:store",
   "object:export",
   "object:hold",
@@ -53,13 +55,16 @@ export type Permission = (typeof permissions)[number];
 
 /**
  * Separation of duties: administrators grant access and read no records; custodians keep records and grant no access;
- * registrars decide on registers and appoint nobody; auditors check everything and change nothing.
+ * registrars decide on registers and appoint nobody; auditors check everything and change nothing. An issuer stores
+ * only what it notarizes, and without `object:read` downloads only what it has stored.
  */
 const permissionsByRole: Readonly<Record<Role, ReadonlySet<Permission>>> = {
-  reader: new Set(["object:read"]),
-  creator: new Set(["object:store", "class:read"]),
+  reader: new Set(["object:read", "object:download"]),
+  creator: new Set(["object:upload", "object:store", "class:read"]),
   custodian: new Set([
     "object:read",
+    "object:download",
+    "object:upload",
     "object:store",
     "object:export",
     "object:hold",
@@ -102,8 +107,8 @@ const permissionsByRole: Readonly<Record<Role, ReadonlySet<Permission>>> = {
     "feed:read",
     "feed:decide",
   ]),
-  device: new Set(["object:store", "class:read", "device:report"]),
-  issuer: new Set(["entry:notarize"]),
+  device: new Set(["object:upload", "object:store", "class:read", "device:report"]),
+  issuer: new Set(["entry:notarize", "object:upload", "object:download", "class:read"]),
 };
 
 /** Who makes a request, with an account. */
@@ -124,7 +129,7 @@ export interface Principal extends PrincipalRef {
 }
 
 /** A role that is limited to a case neither adds records nor destroys them. */
-const deniedToCaseRoles: readonly Permission[] = ["object:store", "object:erase"];
+const deniedToCaseRoles: readonly Permission[] = ["object:upload", "object:store", "object:erase"];
 
 /** The folded numbers of the cases in which a limited role gives the principal that permission. */
 export function permittedCaseNumbers({ caseRoles = [] }: Principal, permission: Permission): string[] {

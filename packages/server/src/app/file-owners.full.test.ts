@@ -174,6 +174,12 @@ test("a stored file obeys its owner", async (t) => {
         const reached = all.filter((_, index) => answers[index] !== unknownAnswer);
         assert.deepEqual(reached, isPermitted ? expected : [], `${route}: ${reached}; unknown: ${unknownAnswer}`);
       }
+      const downloaded: FileName[] = [];
+      for (const name of all) {
+        const response = await askAs("HEAD", `/v1/files/${(await vault.object(ids[name])).entryIndex}`);
+        if (response.ok) downloaded.push(name);
+      }
+      assert.deepEqual(downloaded, account === "reader:7" ? [] : reads);
       for (const query of ["", "case=7"]) assert.deepEqual(await find(query, askAs), reads);
       assert.deepEqual(
         (await find("text=pdf", askAs)).filter((name) => name !== "shielded"), // its copy names it

@@ -5,15 +5,14 @@ import { createHash } from "node:crypto";
 import { once } from "node:events";
 import { type IncomingMessage, request } from "node:http";
 import { encodeHex } from "@attestry/core";
+import { createAccessClient } from "@attestry/core/client";
 import { startServer } from "../../src/app/server.ts";
-import { createIssuer, postCose } from "../notary.ts";
 
 const [data = ""] = process.argv.slice(2);
 const server = await startServer({ data, port: 0 });
-const issuer = createIssuer();
-await server.notary.issuers.addKey(issuer.signer.publicKey);
 const { readPrivateFile } = await import("../../../platform/src/system/private-file.ts");
-const token = (await readPrivateFile(`${data}/admin.token`)).trim();
+const access = createAccessClient({ url: server.url, token: (await readPrivateFile(`${data}/admin.token`)).trim() });
+const { token } = await access.addToken({ name: "Archive", roles: ["issuer", "reader"] });
 const authorization = `Bearer ${token}`;
 
 const piece = Buffer.alloc(1024 * 1024, "some of it ");
@@ -25,16 +24,18 @@ function hashOf(count: number): Uint8Array {
   return hash.digest();
 }
 
-/** Uploads this many chunks under their hash, and reads them back. */
+/** Stores this many chunks, and reads them back by their hash. */
 async function roundTrip(count: number): Promise<boolean> {
   const digest = hashOf(count);
   const path = `${server.url}/v1/objects/${encodeHex(digest)}`;
-  await fetch(`${server.url}/entries`, postCose(await issuer.statement({ digest })));
   const length = String(count * piece.length);
-  const put = request(path, { method: "PUT", headers: { authorization, "content-length": length } });
-  const answered = once(put, "response") as Promise<[IncomingMessage]>;
-  for (let at = 0; at < count; at++) if (!put.write(piece)) await once(put, "drain");
-  put.end();
+  const post = request(`${server.url}/v1/files`, {
+    method: "POST",
+    headers: { authorization, "content-length": length },
+  });
+  const answered = once(post, "response") as Promise<[IncomingMessage]>;
+  for (let at = 0; at < count; at++) if (!post.write(piece)) await once(post, "drain");
+  post.end();
   const [answer] = await answered;
   answer.resume();
   if (answer.statusCode !== 200) throw new Error(`status ${answer.statusCode}`);

@@ -1,7 +1,7 @@
 /** What other routes share with the vault's routes. */
 
 export { authorizeRefs, describeObject, permittedCasesOf, requesterOf } from "../routes/case-scope.ts";
-export { actorOf, sendContent } from "../routes/object-routes.ts";
+export { actorOf, contentManual, sendContent, sendObject, setEntryStatus } from "../routes/object-routes.ts";
 export { readOwnUpload, toStoredJson } from "../routes/upload-routes.ts";
 export type { VaultRouteContext } from "../routes/vault-route-context.ts";
 export {

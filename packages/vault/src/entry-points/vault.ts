@@ -25,6 +25,7 @@ export { hasKeyStore, loadKeysToRead, openLocalKeyring, removeKeyring } from "..
 export { repairVault } from "../repair-vault.ts";
 export {
   currentRetentionEnd,
+  defaultRecordClass,
   defaultRecordClasses,
   type RecordClasses,
   type Retention,

@@ -20,57 +20,6 @@ import { bytesOf, temporaryFolder } from "../../../server/test-kit/notary.ts";
 
 const hashOf = (content: Uint8Array): string => encodeHex(sha256(content));
 
-test("content is available by its hash only once its statement is in the log", async (t) => {
-  let now = Date.now();
-  const server = await startVaultServer(t, { clock: () => now });
-  const content = randomContent(1_200_000);
-  const path = `/v1/objects/${hashOf(content)}`;
-  const early = await server.ask("PUT", path, { body: content });
-  assert.deepEqual([early.status, await codeOf(early)], [404, "NOT_FOUND"]);
-  await server.batch([await server.statementOf(content)]);
-  const wrong = await server.ask("PUT", path, { body: randomContent(1_200_000) });
-  assert.deepEqual([wrong.status, await codeOf(wrong)], [422, "VERIFY_DIGEST"]);
-  assert.equal((await server.ask("GET", path)).status, 404, "nothing is visible of what was refused");
-  const put = await server.ask("PUT", `${path}?purpose=intake`, {
-    body: content,
-    headers: { "content-type": "video/mp4" },
-  });
-  const object = (await put.json()) as ObjectJson & { contentType: string };
-  assert.deepEqual([put.status, object.hash, object.contentType], [200, hashOf(content), "video/mp4"]);
-  assert.deepEqual(await bytesOf(await server.ask("GET", `${path}/content`)), content);
-  now += 8 * 86_400_000;
-  const swept = await server.ask("POST", "/v1/vault/sweep", { body: {} });
-  assert.deepEqual(await swept.json(), { uploads: 0, orphans: 0 }, "what was refused left nothing behind");
-});
-
-test("a statement is found on any page of the results, even after an empty one", async (t) => {
-  const server = await startVaultServer(t);
-  const content = randomContent(1000);
-  const path = `/v1/objects/${hashOf(content)}`;
-  const { find } = server.notary;
-  const asked: (number | undefined)[] = [];
-  const cursors = [undefined, 9000, 4000];
-  Object.assign(server.notary, {
-    async find(query: Parameters<typeof find>[0]): ReturnType<typeof find> {
-      const next = cursors[cursors.indexOf(query.beforeIndex) + 1];
-      asked.push(query.beforeIndex);
-      return next === undefined ? find(query) : { entries: [], next };
-    },
-  });
-  const early = await server.ask("PUT", path, { body: content });
-  assert.equal(early.status, 404);
-  assert.equal(await codeOf(early), "NOT_FOUND");
-  assert.deepEqual(
-    asked,
-    [...cursors, ...cursors],
-    "all pages of the certified files, then those with stored files too",
-  );
-  await server.batch([await server.statementOf(content)]);
-  asked.length = 0;
-  assert.equal((await server.ask("PUT", path, { body: content })).status, 200);
-  assert.deepEqual(asked, cursors);
-});
-
 test("players can request ranges; content is never served as a page", async (t) => {
   const server = await startVaultServer(t);
   const content = randomContent(3_300_000);
@@ -352,18 +301,17 @@ test("every route accepts its roles, and does not reveal to other callers what e
       (at) => `/v1/objects/${at.id}/reclassify`,
       { body: { recordClass: "general", purpose: "x" } },
     ],
-    ["object:store", "PUT", (at) => `/v1/objects/${at.hash}`, { body: new Uint8Array(3) }],
-    ["object:store", "POST", () => "/v1/uploads", { headers: { ...tus, "upload-length": "3" } }],
-    ["object:store", "HEAD", (at) => at.path, { headers: tus }],
-    ["object:store", "GET", (at) => at.path],
-    ["object:store", "PATCH", (at) => at.path, { ...type, body: new Uint8Array(3) }],
+    ["object:upload", "POST", () => "/v1/uploads", { headers: { ...tus, "upload-length": "3" } }],
+    ["object:upload", "HEAD", (at) => at.path, { headers: tus }],
+    ["object:upload", "GET", (at) => at.path],
+    ["object:upload", "PATCH", (at) => at.path, { ...type, body: new Uint8Array(3) }],
     [
       "object:store",
       "POST",
       (at) => `${at.path}/commit`,
       { headers: { "content-type": "application/cose" }, body: new Uint8Array(3) },
     ],
-    ["object:store", "DELETE", (at) => at.path, { headers: tus }],
+    ["object:upload", "DELETE", (at) => at.path, { headers: tus }],
     ["vault:manage", "GET", () => "/v1/vault/keys"],
     ["vault:manage", "POST", () => "/v1/vault/keys/rotate", { body: {} }],
     ["vault:manage", "POST", () => "/v1/vault/sweep", { body: {} }],

@@ -1,17 +1,17 @@
 /**
- * The vault's objects: storing in one request, searching, reading by range, and the actions of custody. Each action is
- * in the log before it is carried out.
+ * The vault's objects: searching, reading by range, and the actions of custody. Each action is in the log before it is
+ * carried out.
  */
 
 import { Readable } from "node:stream";
-import { AttestryError, decodeHex, encodeHex, equalBytes } from "@attestry/core";
+import { decodeHex, encodeHex } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { bulkPurposes } from "@attestry/core/internal/orders";
+import { storedFileIssuer } from "@attestry/core/internal/owners";
 import { labelOf, principalOf } from "@attestry/notary/internal/access";
-import { findNewestEntry } from "@attestry/notary/internal/log";
 import type { Notary } from "@attestry/notary/internal/notary";
-import { forbidCaching, parseRange, streamBody } from "@attestry/platform/internal/http";
-import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
+import { forbidCaching, parseRange } from "@attestry/platform/internal/http";
+import type { FastifyInstance, FastifyReply, FastifyRequest, FastifySchema } from "fastify";
 import { Type } from "typebox";
 import { checkWereShown } from "../check-were-shown.ts";
 import type { Actor, ContentStream, Vault, VaultObject } from "../vault.ts";
@@ -94,7 +94,17 @@ const orderBody = Type.Object(
   strict,
 );
 const classBody = Type.Object({ recordClass: textSchema, purpose: textSchema }, strict);
-const storeQuery = Type.Object({ purpose: Type.Optional(textSchema), recordClass: Type.Optional(textSchema) }, strict);
+
+/** The headers of a download, for the OpenAPI document. */
+export const contentManual: NonNullable<FastifySchema["manual"]> = {
+  statuses: [200, 206],
+  headers: { type: "object", properties: { Range: { type: "string" } } },
+  responseHeaders: {
+    "Attestry-Entry-Status": Type.String({
+      description: "Of the file's entry: in_force, superseded, revoked, issuer_revoked or unknown",
+    }),
+  },
+};
 
 /** The acting user and their purpose, for a custody event. */
 export function actorOf(request: FastifyRequest, purpose: string): Actor {
@@ -103,7 +113,6 @@ export function actorOf(request: FastifyRequest, purpose: string): Actor {
 
 export async function objectRoutes(app: FastifyInstance, { vault, notary }: VaultRouteContext): Promise<void> {
   if (vault === undefined) return;
-  await app.register(storeObjectRoute, { vault, notary });
   forbidCaching(app);
   authorizeRefs(app, vault);
 
@@ -155,7 +164,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
     schema: {
       operationId: "getContent",
       produces: ["application/octet-stream"],
-      manual: { statuses: [200, 206], headers: { type: "object", properties: { Range: { type: "string" } } } },
+      manual: contentManual,
       summary: "An object's content, or a range of it",
       description:
         "With a Range header only the segments in that range are decrypted. The access is added to the custody record.",
@@ -163,19 +172,9 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       querystring: purposeQuery,
     },
     async handler(request, reply) {
-      const { ref } = request.params;
-      const actor = actorOf(request, request.query.purpose ?? "viewing");
-      const object = await vault.readObject(ref);
-      const { id, size } = object;
-      const range = parseRange(request.headers.range, size);
-      reply.header("accept-ranges", "bytes");
-      if (range === "unsatisfiable") {
-        reply.code(416).header("content-range", `bytes */${size}`);
-        return reply.send();
-      }
-      if (request.method === "HEAD")
-        return sendContent(reply, { object, start: 0, end: size, content: Readable.from([]) });
-      return sendContent(reply, await vault.read(id, actor, range), range !== undefined);
+      const object = await vault.readObject(request.params.ref);
+      await setEntryStatus(reply, notary, object.entryIndex);
+      return sendObject(reply, vault, object, actorOf(request, request.query.purpose ?? "viewing"));
     },
   });
 
@@ -192,6 +191,7 @@ export async function objectRoutes(app: FastifyInstance, { vault, notary }: Vaul
       // The export of all data stays with the agency, and has each original too.
       if (request.body.purpose !== bulkPurposes.export)
         await checkWereShown({ vault, notary }, [object], principalOf(request));
+      await setEntryStatus(reply, notary, object.entryIndex);
       return sendContent(reply, await vault.export(object.id, actorOf(request, request.body.purpose)));
     },
   });
@@ -261,56 +261,31 @@ function addOrderRoute(
   });
 }
 
-/** This route has its own Fastify scope, because its request bodies are streamed instead of read into memory. */
-async function storeObjectRoute(
-  app: FastifyInstance,
-  { vault, notary }: { vault: Vault; notary: Notary },
-): Promise<void> {
-  app.removeAllContentTypeParsers();
-  app.addContentTypeParser("*", (_request, payload, done) => done(null, payload));
-  app.put("/v1/objects/:hash", {
-    config: { permission: "object:store", skipsRateLimit: true, allowsSlowBody: true },
-    bodyLimit: Number.MAX_SAFE_INTEGER,
-    schema: {
-      operationId: "storeObject",
-      consumes: ["application/octet-stream"],
-      summary: "Store content whose statement is in the log",
-      description:
-        "Body: the content, whose SHA-256 is in the path. For large content or unreliable connections, use an upload (`/v1/uploads`).",
-      params: Type.Object({ hash: hashSchema }, strict),
-      querystring: storeQuery,
-      response: { 200: objectSchema },
-    },
-    async handler(request) {
-      const { query, params, headers } = request;
-      const actor = actorOf(request, query.purpose ?? "storing");
-      const digest = decodeHex(params.hash);
-      const entry =
-        (await findNewestEntry(notary, { digest })) ??
-        (await findNewestEntry(notary, { digest, includesStored: true }));
-      if (entry === undefined)
-        throw new AttestryError("NOT_FOUND", "No statement about this content is in the log. Notarize it first.");
-      const length = headers["content-length"];
-      const { id } = await vault.beginUpload({
-        who: actor.who,
-        recordClass: await vault.chooseRecordClass(principalOf(request), query.recordClass),
-        contentType: headers["content-type"],
-        size: length === undefined ? undefined : Number(length),
-      });
-      try {
-        await vault.appendToUpload(id, 0, streamBody(request.body));
-        const { content } = await vault.completeUpload(id);
-        if (!equalBytes(content.hash, digest)) {
-          const message = `The content's SHA-256 is ${encodeHex(content.hash)}, not the one in the address.`;
-          throw new AttestryError("VERIFY_DIGEST", message);
-        }
-        return toObjectJson(await vault.commitUpload(id, { entryIndex: entry.index }, actor));
-      } catch (error) {
-        await vault.cancelUpload(id); // the client does not know the upload's id, so it cannot be resumed
-        throw error;
-      }
-    },
-  });
+/** Tells whoever downloads a file whether its entry is still in force. Damage to the log must not withhold the file. */
+export async function setEntryStatus(reply: FastifyReply, notary: Notary, entryIndex: number): Promise<void> {
+  const readStatus = async (): Promise<string | undefined> => {
+    await notary.state.refresh();
+    const entry = await notary.entry(entryIndex);
+    return entry.statement.issuer === storedFileIssuer ? undefined : (await notary.statusesOf([entry]))[0];
+  };
+  const status = await readStatus().catch(fallbackIf(hasCode("FATAL_CORRUPT", "UNAVAILABLE_MISMATCH"), undefined));
+  reply.header("attestry-entry-status", status ?? "unknown");
+}
+
+/** Answers GET and HEAD for an object's content, or the range of it that the request names. */
+export async function sendObject(
+  reply: FastifyReply,
+  vault: Vault,
+  object: VaultObject,
+  actor: Actor,
+): Promise<FastifyReply> {
+  const { id, size } = object;
+  const { method, headers } = reply.request;
+  const range = parseRange(headers.range, size);
+  reply.header("accept-ranges", "bytes");
+  if (range === "unsatisfiable") return reply.code(416).header("content-range", `bytes */${size}`).send();
+  if (method === "HEAD") return sendContent(reply, { object, start: 0, end: size, content: Readable.from([]) });
+  return sendContent(reply, await vault.read(id, actor, range), range !== undefined);
 }
 
 /** Sends content with headers that forbid caching it, or running it as a page of the notary's own origin. */

@@ -255,9 +255,9 @@ test("only uploads are exempt from the time limit", async (t) => {
     body: slowly(),
   });
   assert.equal(patched.status, 204);
-  await server.batch([await server.statementOf(content)]);
-  const put = await server.ask("PUT", `/v1/objects/${encodeHex(sha256(content))}`, { body: slowly() });
-  assert.equal(put.status, 200, await put.text());
+  const token = await server.tokenFor("Permits", "issuer");
+  const posted = await server.ask("POST", "/v1/files", { token, body: slowly() });
+  assert.equal(posted.status, 200, await posted.text());
   const headers = { "content-type": "application/cose" };
   const endless = new ReadableStream({ start: (controller) => controller.enqueue(content) });
   const slow = await server.ask("POST", `${path}/commit`, { headers, body: endless }).then(

@@ -29,7 +29,7 @@ import {
 
 const tusVersion = "1.0.0";
 const maxMetadataLength = 4096;
-const config = { permission: "object:store", skipsRateLimit: true } as const;
+const config = { permission: "object:upload", skipsRateLimit: true } as const;
 
 export async function uploadRoutes(app: FastifyInstance, context: VaultRouteContext): Promise<void> {
   const { vault } = context;
@@ -155,7 +155,7 @@ async function commitRoute(app: FastifyInstance, context: VaultRouteContext & { 
   acceptRawBodies(app, statementMediaTypes, context.memoryBudget);
   app.post("/v1/uploads/:id/commit", {
     bodyLimit: 256 * 1024,
-    config,
+    config: { ...config, permission: "object:store" },
     schema: {
       operationId: "commitUpload",
       summary: "Turn a complete upload into an object, with a signed statement about its content",

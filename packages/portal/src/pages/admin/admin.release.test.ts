@@ -6,8 +6,8 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { encodeBase64Url, encodeCoseKey, encodeHex, sha256, signStatement } from "@attestry/core";
-import { createAccessClient } from "@attestry/core/client";
+import { encodeBase64Url, encodeCoseKey, sha256, signStatement } from "@attestry/core";
+import { createAccessClient, createVaultClient } from "@attestry/core/client";
 import { anvilAccountKey, startAnvil } from "@attestry/ledger";
 import { createAccount, deployContract } from "@attestry/ledger/evm";
 import type { Locator, Page } from "playwright-core";
@@ -342,11 +342,10 @@ test("record classes are listed, added and changed; key rotation shows its progr
 /** Registers a statement about content, and keeps the content in the vault. */
 async function store(server: TestServer, subject: string): Promise<void> {
   const content = Buffer.from(subject.repeat(100));
-  await server.batch([await server.issuer.statement({ subject, digest: sha256(content) })]);
-  const path = `/v1/objects/${encodeHex(sha256(content))}?purpose=filing`;
-  const headers = { authorization: `Bearer ${server.token}`, "content-type": "application/pdf" };
-  const response = await server.fetch(path, { method: "PUT", headers, body: content });
-  assert.equal(response.status, 200, await response.text());
+  const vault = createVaultClient({ url: server.url, token: server.token });
+  const id = await vault.beginUpload({ size: content.length, contentType: "application/pdf" });
+  await vault.append(id, 0, content);
+  await vault.commit(id, await server.issuer.statement({ subject, digest: sha256(content) }), "filing");
 }
 
 test("an audit started from the page passes, and a later one reports tampering with log and vault", async (t) => {

@@ -5,7 +5,13 @@ import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { encodeBase64, encodeHex, sha256 } from "@attestry/core";
-import { createAccessClient, createDeviceClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
+import {
+  createAccessClient,
+  createDeviceClient,
+  createFileClient,
+  createNotaryClient,
+  createVaultClient,
+} from "@attestry/core/client";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { pause } from "@attestry/core/retry";
 import { encodeTimeStampRequest, parseTimeStampResponse } from "@attestry/core/timestamp";
@@ -114,9 +120,18 @@ async function testStoredFiles(t: TestContext, server: Discloser): Promise<void>
   const vault = createVaultClient(contactOf(server));
   const content = testPdf("Report");
   const hash = encodeHex(sha256(content));
-  await server.batch([await server.statementOf(content)]);
-  const stored = server.ask("PUT", `/v1/objects/${hash}?purpose=filing`, { body: content, headers: binary });
-  const { id } = JSON.parse(await textOf(stored));
+  const token = await server.tokenFor("Reports", "issuer");
+  const files = createFileClient({ url: server.url, token });
+  const { entry, object } = await files.notarize(content);
+  const { id } = object;
+
+  await t.test("a file that is sent again is stored once, and is downloaded by its entry", async () => {
+    const uploads = createVaultClient({ url: server.url, token });
+    const uploadId = await uploads.beginUpload({ size: content.length });
+    await uploads.append(uploadId, 0, content);
+    assert.equal(await askThrice(async () => (await files.notarizeUpload(uploadId, { sha256: hash })).object.id), id);
+    assert.match(await textOf(server.ask("GET", `/v1/files/${entry}`)), /^%PDF/);
+  });
 
   await t.test("a paper's pages are shown, and a draft of its redaction is kept", async () => {
     const editor = createRedactionClient(contactOf(server), id);

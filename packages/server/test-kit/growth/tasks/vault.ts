@@ -1,7 +1,7 @@
 /** Stored files, with their cases, holds, record classes and redacted copies. */
 import assert from "node:assert/strict";
 import { encodeHex, sha256 } from "@attestry/core";
-import { createNotaryClient } from "@attestry/core/client";
+import { createFileClient, createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { createRedactionClient } from "@attestry/core/internal/redaction";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
 import { secretArea } from "../../../../registers/test-kit/counter.ts";
@@ -17,6 +17,8 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
   const storePaper = () => server.store(testPdf(`Report ${newNumber()}`), { type: "application/pdf" });
   const report = await storePaper();
   const redaction = createRedactionClient(contact, report.id);
+  const program = { url: server.url, token: await server.tokenFor("Permits", "issuer") };
+  const [files, uploads] = [createFileClient(program), createVaultClient(program)];
   async function hold(): Promise<string> {
     return (await vault.hold(await newExhibitId(), "Order 7", purpose)).id;
   }
@@ -60,10 +62,16 @@ export async function prepareVaultWork(office: GrowingOffice): Promise<Work> {
         await vault.labelUpload(id, { file: { name: "scene.mp4" } });
         await vault.storeUpload(id, { sha256: encodeHex(sha256(content)) });
       },
-      async "store registered content in one request"() {
-        const body = randomContent(20);
-        await server.batch([await server.statementOf(body, `exhibit ${newNumber()}`)]);
-        await readSuccess(await server.ask("PUT", `/v1/objects/${encodeHex(sha256(body))}`, { body }));
+      "notarize and store a file": () => files.notarize(randomContent(20), { subject: `permit ${newNumber()}` }),
+      async "notarize an upload"() {
+        const content = randomContent(20);
+        const id = await uploads.beginUpload({ size: content.length });
+        await uploads.append(id, 0, content);
+        await files.notarizeUpload(id, { sha256: encodeHex(sha256(content)) });
+      },
+      async "download a program's file"() {
+        const { entry } = await uncounted(() => files.notarize(randomContent(20)));
+        await Array.fromAsync((await files.download(entry)).content);
       },
       async "view a stored paper"() {
         await redaction.countPages(purpose);

@@ -98,6 +98,13 @@ export const idempotencyHeader = Type.Object({
   ),
 });
 
+/** @throws MALFORMED_REQUEST */
+export function readIdempotencyKey({ headers }: FastifyRequest): string | undefined {
+  const key = headers["idempotency-key"];
+  if (key === undefined || (typeof key === "string" && /^.{1,255}$/.test(key))) return key;
+  throw new AttestryError("MALFORMED_REQUEST", "Idempotency-Key takes 1 to 255 characters, such as a UUID.");
+}
+
 export const verifyBody = Type.Object(
   { sha256, proof: Type.Optional(proof), hasNoProofInside },
   { title: "VerifyRequest", ...noExtraProperties },

@@ -33,6 +33,7 @@ import {
   notarizedSchema,
   parsePdf,
   pdfLimitNote,
+  readIdempotencyKey,
   revokeBody,
   sealBody,
   sealedPdfSchema,
@@ -67,9 +68,7 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
     count = 1,
   ): Promise<T> {
     statementLimiter?.consume(request.ip, count);
-    const idempotencyKey = request.headers["idempotency-key"];
-    if (idempotencyKey !== undefined && (typeof idempotencyKey !== "string" || !/^.{1,255}$/.test(idempotencyKey)))
-      throw new AttestryError("MALFORMED_REQUEST", "Idempotency-Key takes 1 to 255 characters, such as a UUID.");
+    const idempotencyKey = readIdempotencyKey(request);
     const program = await keys.getApiClient(principalOf(request));
     const keyedRequest = {
       owner: program.keyId,
