@@ -1,10 +1,10 @@
-import { readFile } from "node:fs/promises";
-import { notarize, revoke, verifyFile } from "attestry";
+import { download, notarize, revoke } from "attestry";
 
 const token = process.env.ATTESTRY_TOKEN;
-const permit = await readFile("permit.pdf"); // or an upload, or a database's column
-const { proof } = await notarize(permit, { token, subject: "2026-17" }); // keep these bytes
-console.log((await verifyFile(permit, { proof })).isReliable); // true
+const record = { token, subject: "2026-17", store: true };
+const first = await notarize("permit.pdf", record); // or bytes, a Blob, a stream
+console.log((await download(first, { token })).isReliable); // true; the content is in .bytes
 
-await revoke(proof, { token, reason: "issued in error" });
-console.log((await verifyFile(permit, { proof })).isReliable); // false
+const second = await notarize("permit-2.pdf", { ...record, supersedes: { proof: first, reason: "corrected" } });
+await revoke(second, { token, reason: "issued in error" });
+console.log((await download(second.index, { token })).standing.reason); // revoked

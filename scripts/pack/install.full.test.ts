@@ -12,6 +12,7 @@ import { build } from "rolldown";
 import { checkCameraStory, readCameraCommand } from "../../packages/cli/test-kit/camera-example.ts";
 import { followPages, tutorialData } from "../../packages/cli/test-kit/follow-page.ts";
 import { checkRefusesOldNode } from "../../packages/cli/test-kit/old-node.ts";
+import { testPdf } from "../../packages/core/test-kit/pdf.ts";
 import { skipUnlessRelease } from "../../packages/core/test-kit/runs.ts";
 import { openBrowser } from "../../packages/portal/test-kit/launch.ts";
 import { goLive } from "./go-live.ts";
@@ -115,6 +116,22 @@ async function works(folder: string): Promise<void> {
   assert.equal(
     execFileSync(process.execPath, ["program.js"], { cwd: folder, encoding: "utf8" }),
     "function function\n",
+  );
+  runVendorExample(folder, server);
+}
+
+/** The program has nothing but a token with the role issuer. */
+function runVendorExample(folder: string, server: string): void {
+  const added = attestry(folder, ["token", "add", "Permits", "--role", "issuer", "--json", "--server", server]);
+  const example = readFileSync(join(folder, "node_modules/attestry/examples/vendor.js"), "utf8");
+  assert.ok(example.trimEnd().split("\n").length <= 10);
+  writeFileSync(join(folder, "vendor.js"), example);
+  for (const name of ["permit.pdf", "permit-2.pdf"]) writeFileSync(join(folder, name), testPdf(name));
+
+  const env = { HOME: folder, ATTESTRY_SERVER: server, ATTESTRY_TOKEN: JSON.parse(added.stdout).token };
+  assert.equal(
+    execFileSync(process.execPath, ["vendor.js"], { cwd: folder, env, encoding: "utf8" }),
+    "true\nrevoked\n",
   );
 }
 

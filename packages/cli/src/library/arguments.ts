@@ -105,6 +105,5 @@ export const signingOptionKinds = {
   chain: "string",
   out: "string",
   force: "boolean",
-  revive: "boolean",
   addPage: "boolean",
 } as const;

@@ -5,15 +5,23 @@
  * So the library and the commands cannot differ in a check or a verdict. The price is that the library runs only in
  * Node. Unlike a command, it changes nothing global: it asks for no passphrase, and chooses no proxy.
  */
+import { EventEmitter } from "node:events";
 import { AttestryError, type Signer } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
 import { asAttestryError } from "../file-errors.ts";
 import { copyItems, copyOptions } from "./copy-options.ts";
 import type {
+  Anchored,
+  AnchorOptions,
   Application,
   ApproveOptions,
   ContractProof,
   ContractProofOptions,
+  Downloaded,
+  DownloadedBytes,
+  DownloadOptions,
+  FileContent,
+  FileReference,
   FileVerification,
   FolderVerification,
   KeyOptions,
@@ -39,14 +47,32 @@ export type * from "./types.ts";
 export * from "./verifier.ts";
 
 /**
- * Registers a file's hash, with a key or a token. For a path it writes `FILE.proof`, and is safe to repeat: a file that
- * has its proof is not registered again, and one that changed since is refused with `VERIFY_DIGEST`. One with another
- * notary's proof is refused with `CONFLICT_EXISTS`. For bytes it returns the proof, and each call makes a new entry.
+ * Registers a file's hash, with a key or a token, and with `store` stores the file. For a path it writes `FILE.proof`, and
+ * is safe to repeat: a file that has its proof is not registered again, and one that changed since is refused with
+ * `VERIFY_DIGEST`. One with another notary's proof is refused with `CONFLICT_EXISTS`. For other content it returns the
+ * proof, and each call without `store` makes a new entry.
  */
 export function notarize(path: string, options: NotarizeOptions): Promise<Notarized>;
-export function notarize(bytes: Uint8Array, options: NotarizeOptions): Promise<NotarizedBytes>;
-export function notarize(file: string | Uint8Array, options: NotarizeOptions): Promise<Notarized | NotarizedBytes> {
+export function notarize(content: FileContent, options: NotarizeOptions): Promise<NotarizedBytes>;
+export function notarize(file: string | FileContent, options: NotarizeOptions): Promise<Notarized | NotarizedBytes> {
+  // A stream that fails before it is read, as one of a missing file does, would otherwise end the process.
+  if (file instanceof EventEmitter) file.on("error", () => {});
   return runLibraryCall(options, async (copy) => (await import("./notarize.ts")).notarize(file, copy));
+}
+
+/**
+ * Downloads a stored file, and verifies it. Content with another hash is refused with `VERIFY_DIGEST`, and nothing is
+ * written. A file that is no longer in force is a result, not an error: check `isReliable`.
+ */
+export function download(file: FileReference, options: DownloadOptions & { out: string }): Promise<Downloaded>;
+export function download(file: FileReference, options?: DownloadOptions): Promise<DownloadedBytes>;
+export function download(file: FileReference, options: DownloadOptions = {}): Promise<Downloaded> {
+  return runLibraryCall(options, async (copy) => (await import("./download.ts")).download(file, copy));
+}
+
+/** Waits until a file's entry is anchored, and returns its proof with the anchor. A proof file is refreshed too. */
+export function waitForAnchor(file: FileReference, options: AnchorOptions = {}): Promise<Anchored> {
+  return runLibraryCall(options, async (copy) => (await import("./wait-for-anchor.ts")).waitForAnchor(file, copy));
 }
 
 /**
@@ -67,12 +93,9 @@ export function verifyFile(file: string | Uint8Array, options: VerifyFileOptions
   return runLibraryCall(options, async (copy) => (await import("./verify.ts")).verifyFile(file, copy));
 }
 
-/**
- * Revokes a file for good, with a key or a token. Give the path of the file or its proof, or the bytes of a proof or a
- * sealed PDF. Its sealed copies and your other entries of it in the same record end too.
- */
-export function revoke(proof: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
-  return runLibraryCall(options, async (copy) => (await import("./revoke.ts")).revoke(proof, copy));
+/** Revokes a file for good, with a key or a token. Its sealed copies and your other entries of it in the same record end too. */
+export function revoke(file: FileReference, options: RevokeOptions): Promise<Revoked> {
+  return runLibraryCall(options, async (copy) => (await import("./revoke.ts")).revoke(file, copy));
 }
 
 /**

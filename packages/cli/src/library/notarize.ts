@@ -1,16 +1,19 @@
 /** The library's `notarize`. */
-import { statSync } from "node:fs";
+import { createReadStream, statSync } from "node:fs";
 import { basename } from "node:path";
-import { AttestryError, encodeHex, type Signer, sha256, tidyText } from "@attestry/core";
+import { AttestryError, encodeHex, type Signer, tidyText } from "@attestry/core";
+import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { withFileErrors } from "../file-errors.ts";
+import { findProofPathProblem } from "../files/check-writable.ts";
 import { hashFile } from "../files/hash-file.ts";
+import { readProof } from "../files/read-proof.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { checkClaimValues, connectIssuer } from "../notarize/connect-issuer.ts";
-import type { FileOutcome } from "../notarize/file-outcome.ts";
+import { type FileOutcome, withNotes, writeProof } from "../notarize/file-outcome.ts";
 import { type NotarizeEvents, notarizeFiles } from "../notarize/notarize-files.ts";
-import { existingProofError, readProofStatus } from "../notarize/proof-status.ts";
-import { notarizeOneFile } from "../notarize/register-file.ts";
-import { planProof, proofPathFor } from "../notarize/sign-file.ts";
+import { existingProofError } from "../notarize/proof-status.ts";
+import { type FileClaims, notarizeOneFile } from "../notarize/register-file.ts";
+import { newProofPathFor, type ProofPlan, planProof, proofPathFor } from "../notarize/sign-file.ts";
 import { storeFiles } from "../notarize/store-files.ts";
 import { createUploadJournal } from "../notarize/upload-journal.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
@@ -25,63 +28,107 @@ import {
   omitUndefined,
   signingOptionKinds,
 } from "./arguments.ts";
+import { hashContent, isContent } from "./content.ts";
 import { fetchLogOrigins } from "./log-origins.ts";
 import { chooseKey, listStillInForce, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
-import type { Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
+import { storeWithKey, storeWithToken } from "./store.ts";
+import type { FileContent, Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 
 export async function notarize(
-  file: string | Uint8Array,
+  file: string | FileContent,
   options: NotarizeOptions,
 ): Promise<Notarized | NotarizedBytes> {
   const key = chooseKey(options);
   checkArguments(file, options);
-  const { type: contentType, supersedes, revive, addPage } = options;
+  const { type, supersedes, revive, addPage, purpose, recordClass } = options;
   const subject = options.subject && tidyText(options.subject);
-  checkClaimValues({ subject, type: contentType, reason: supersedes?.reason });
-  if (typeof file === "string")
-    return key === undefined ? notarizeWithToken(file, { ...options, subject }) : notarizeWithKey(file, key, options);
+  checkClaimValues({ subject, type, purpose, recordClass, reason: supersedes?.reason });
 
-  const digest = sha256(file);
-  const claims = omitUndefined({ subject, contentType, revive, addPage, replaces: readReplacedFile(options) });
-  return toNotarizedBytes(digest, await registerDigest(digest, claims, options));
+  const contentType = type ?? mediaTypeOfFile(file);
+  const claims = omitUndefined({ subject, contentType, revive, addPage, replaces: await readReplacedFile(options) });
+  if (typeof file !== "string") return notarizeContent(file, claims, options);
+  return key === undefined ? notarizeWithToken(file, claims, options) : notarizeWithKey(file, key, claims, options);
 }
 
-async function notarizeWithToken(path: string, options: NotarizeOptions): Promise<Notarized> {
-  const { subject, type, out, force, revive, addPage, supersedes } = options;
+function mediaTypeOfFile(file: string | FileContent): string | undefined {
+  if (typeof file === "string") return mediaTypeOf(file);
+  return (file instanceof Blob && file.type.split(";")[0]) || undefined;
+}
+
+async function notarizeContent(
+  content: FileContent,
+  claims: FileClaims,
+  options: NotarizeOptions,
+): Promise<NotarizedBytes> {
+  const { key, store } = options;
+  if (!store) {
+    const digest = await hashContent(content);
+    return toNotarizedBytes(digest, await registerDigest(digest, claims, options));
+  }
+
+  const stored = await (key === undefined
+    ? storeWithToken(content, claims, options)
+    : storeWithKey(content, claims, { ...options, key }));
+  return { ...toNotarizedBytes(stored.digest, stored), object: stored.object };
+}
+
+async function notarizeWithToken(path: string, claims: FileClaims, options: NotarizeOptions): Promise<Notarized> {
   const file = { path, relativePath: basename(path) };
-  const { digest } = await hashFile(path);
-  const proofPath = proofPathFor(file, out);
-  const claims = omitUndefined({ subject, contentType: type });
-  const { status: localStatus, ...planned } = supersedes
-    ? { status: "open" as const }
-    : planProof(file, digest, omitUndefined({ out, force, revive }), claims);
-  // The notary is asked only about a proof that fits otherwise.
-  const logOrigins = localStatus === "proven" ? await fetchLogOrigins(options) : undefined;
-  const requestedClaims = { ...claims, ...(logOrigins && { logOrigins }) };
-  const status = logOrigins === undefined ? localStatus : readProofStatus(proofPath, digest, requestedClaims);
-  if (status === "proven") return toNotarized({ status: "already", proofPath, digest });
-  if (status !== "open") throw existingProofError(status, file, proofPath, requestedClaims);
+  const proofPath = proofPathFor(file, options.out);
+  const { digest, size } = await hashFile(path);
+  const { status, ...planned } = claims.replaces
+    ? { status: "open" }
+    : await planWithToken(file, digest, claims, options);
+  if (status === "proven" && !options.store) return toNotarized({ status: "already", proofPath, digest });
 
-  const runOptions = omitUndefined({
-    ...claims,
-    ...planned,
-    out,
-    revive,
-    addPage,
-    replaces: readReplacedFile(options),
-  });
-  const register = (_: Uint8Array, fileClaims: object) =>
-    registerDigest(digest, { ...runOptions, ...fileClaims }, options);
-  return toNotarized(await notarizeOneFile(file, runOptions, register, digest));
+  const place = omitUndefined({ out: options.out });
+  if (!options.store) {
+    const register = () => registerDigest(digest, { ...claims, ...planned }, options);
+    return toNotarized(await notarizeOneFile(file, place, register, digest));
+  }
+
+  const problem = findProofPathProblem(newProofPathFor(file, options.out));
+  if (problem !== undefined) throw problem;
+  const earlier = status === "proven" ? readProof(proofPath).statement : undefined;
+  const storedClaims = { ...claims, ...planned, ...omitUndefined({ subject: earlier?.subject }) };
+  await using stream = createReadStream(path, { highWaterMark: 1024 * 1024 });
+  const stored = await storeWithToken(size === 0 ? new Uint8Array() : stream, storedClaims, options, digest);
+
+  const { object } = stored;
+  if (earlier !== undefined) return toNotarized({ status: "already", proofPath, digest, object });
+  return { ...toNotarized(withNotes(writeProof(file, options.out, digest, stored), stored)), object };
 }
 
-async function notarizeWithKey(path: string, key: Signer, options: NotarizeOptions): Promise<Notarized> {
-  const { type, out, force, revive, addPage, store, recordClass, purpose = "storing", supersedes, chain } = options;
-  const [subject, issuer] = [options.subject, options.issuer].map((text) => text && tidyText(text));
-  const claims = { subject, type, purpose, recordClass, reason: supersedes?.reason };
-  checkClaimValues(claims);
+/** Whether the file needs a new proof, and under which record number. @throws if its proof is in the way */
+async function planWithToken(
+  file: FoundFile,
+  digest: Uint8Array,
+  { subject }: FileClaims,
+  options: NotarizeOptions,
+): Promise<ProofPlan> {
+  const { out, force, revive, type: contentType } = options;
+  const runOptions = omitUndefined({ out, force, revive });
+  const claims = omitUndefined({ subject, contentType });
+
+  // The notary is asked only about a proof that fits otherwise.
+  const fitsLocally = planProof(file, digest, runOptions, claims).status === "proven";
+  const logOrigins = fitsLocally ? await fetchLogOrigins(options) : undefined;
+  const requestedClaims = { ...claims, ...omitUndefined({ logOrigins }) };
+  const plan = planProof(file, digest, runOptions, requestedClaims);
+  if (plan.status === "open" || plan.status === "proven") return plan;
+  throw existingProofError(plan.status, file, proofPathFor(file, out), requestedClaims);
+}
+
+async function notarizeWithKey(
+  path: string,
+  key: Signer,
+  { subject, revive, addPage, replaces }: FileClaims,
+  options: NotarizeOptions,
+): Promise<Notarized> {
+  const { type, out, force, store, recordClass, purpose = "storing", chain } = options;
+  const issuer = options.issuer && tidyText(options.issuer);
   checkText("--issuer", issuer);
-  const replaces = readReplacedFile(options);
+  const claims = { subject, type, purpose, recordClass, reason: replaces?.reason };
   const server = chooseServer(options);
   const data = dataFolder(options.data);
   const namedToken = options.token === undefined ? undefined : { token: options.token };
@@ -114,11 +161,7 @@ export function toNotarized(outcome: FileOutcome): Notarized {
   const { status, proofPath, digest, object } = outcome;
   const result = { status, proof: proofPath, hash: encodeHex(digest), ...omitUndefined({ object }) };
   if (outcome.status === "already") return result;
-  return {
-    ...result,
-    index: outcome.index,
-    ...listStillInForce(outcome),
-  };
+  return { ...result, index: outcome.index, ...listStillInForce(outcome) };
 }
 
 async function* yieldSingleFile(path: string): AsyncGenerator<FoundFile> {
@@ -126,28 +169,28 @@ async function* yieldSingleFile(path: string): AsyncGenerator<FoundFile> {
 }
 
 /** @throws USAGE, USAGE_FILE */
-function checkArguments(path: string | Uint8Array, options: NotarizeOptions): void {
-  checkPathOrBytes(path, "The file");
+function checkArguments(path: string | FileContent, options: NotarizeOptions): void {
+  if (!isContent(path)) checkPathOrBytes(path, "The file");
   checkOptions(options, {
     ...signingOptionKinds,
     type: "string",
     supersedes: "object",
+    revive: "boolean",
     store: "boolean",
     recordClass: "string",
     purpose: "string",
     token: "string",
   });
   if (options.supersedes !== undefined) {
-    checkPathOrBytes(options.supersedes.proof, "supersedes.proof");
     checkString(options.supersedes.reason, "supersedes.reason");
     if (options.supersedes.trust !== undefined) checkString(options.supersedes.trust, "supersedes.trust");
     checkOptions({ all: options.supersedes.all, only: options.supersedes.only }, { all: "boolean", only: "boolean" });
   }
   if (!options.store && (options.recordClass ?? options.purpose) !== undefined)
     throw new AttestryError("USAGE", "The options recordClass and purpose require store: true.");
-  if (options.store && (typeof path !== "string" || options.key === undefined))
-    throw new AttestryError("USAGE", "The option store requires a path and a key.");
-  if (typeof path !== "string") checkNoFileOptions({ out: options.out });
+  if (options.addPage && (options.subject === undefined || options.supersedes !== undefined))
+    throw new AttestryError("USAGE", "The option addPage requires subject, and excludes supersedes.");
+  if (typeof path !== "string") checkNoFileOptions(options);
   else if (!withFileErrors(path, "read", () => statSync(path)).isFile())
     throw new AttestryError(
       "USAGE_FILE",

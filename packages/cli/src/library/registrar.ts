@@ -5,16 +5,14 @@ import {
   decodeBase64,
   encodeHex,
   equalBytes,
-  isAttestryError,
-  leafHash,
   parseProofFile,
   type Signer,
-  type Statement,
   tidyText,
 } from "@attestry/core";
-import { collectEntries, createNotaryClient, maxLookedUp } from "@attestry/core/client";
+import { createNotaryClient, type HttpOptions } from "@attestry/core/client";
 import { createSend } from "@attestry/core/internal/http";
 import { tryParseJson, v } from "@attestry/core/internal/schema";
+import { isTransientUploadError } from "@attestry/core/internal/store";
 import { entrySourceOf, parseScope, planEnding } from "@attestry/core/internal/versions";
 import { retry } from "@attestry/core/retry";
 import { connectIssuer } from "../notarize/connect-issuer.ts";
@@ -24,10 +22,12 @@ import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { readEarlierFile } from "../notarize/read-earlier-file.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";
 import { computeRetryDelayMs, type RegisteredFile, retryWhileUnavailable } from "../notarize/register-statements.ts";
+import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { chooseServer } from "../settings/choose-server.ts";
 import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { requireKey } from "./arguments.ts";
+import { findEntryIndex, resolveReference } from "./file-reference.ts";
 import type { NotarizedBytes, NotarizeOptions, Revoked } from "./types.ts";
 
 type SignerOptions = Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain">;
@@ -52,10 +52,19 @@ export function chooseKey(options: SignerOptions | undefined): Signer | undefine
 }
 
 /** @throws USAGE, USAGE_FILE, MALFORMED_* */
-export function readReplacedFile({ supersedes }: NotarizeOptions): FileEnding | undefined {
+export async function readReplacedFile(options: NotarizeOptions): Promise<FileEnding | undefined> {
+  const { supersedes } = options;
   if (supersedes === undefined) return undefined;
-  const { proof, reason, trust } = supersedes;
+  const { reason, trust } = supersedes;
+  const proof = await resolveReference(supersedes.proof, "supersedes.proof", options);
   return { ...readEarlierFile(proof), reason, trust, scope: parseScope(supersedes) };
+}
+
+/** The server's address, and the token for its vault. @throws POLICY_UNAUTHORISED */
+export function chooseVaultAccess(options: SignerOptions, tokenDescription: string): HttpOptions {
+  const { token, data } = options;
+  const url = chooseServer(options);
+  return { url, ...(token === undefined ? requiredTokenOptions({ server: url, data }, tokenDescription) : { token }) };
 }
 
 export function connectWithKey(
@@ -83,36 +92,29 @@ export async function registerDigest(
     );
 
   const registration = await registerWithToken(digest, claims, options);
-  const { statement } = parseProofFile(registration.proof);
-  if (!equalBytes(statement.digest, digest))
-    throw new AttestryError("VERIFY_DIGEST", "The server's proof is of other content.");
+  checkProofCovers(registration.proof, digest);
   return registration;
+}
+
+/** @throws VERIFY_DIGEST */
+export function checkProofCovers(proof: Uint8Array, digest: Uint8Array): void {
+  if (!equalBytes(parseProofFile(proof).statement.digest, digest))
+    throw new AttestryError("VERIFY_DIGEST", "The server's proof is of other content.");
 }
 
 export function toNotarizedBytes(digest: Uint8Array, registration: FileRegistration): NotarizedBytes {
   const { proof, index } = registration;
-  return {
-    proof,
-    hash: encodeHex(digest),
-    index,
-    ...listStillInForce(registration),
-  };
+  return { proof, hash: encodeHex(digest), index, ...listStillInForce(registration) };
 }
 
 export function listStillInForce({ stillInForce = [] }: RegistrationNotes): Pick<Revoked, "stillInForce"> {
   return stillInForce.length === 0 ? {} : { stillInForce: stillInForce.flatMap(({ index }) => index ?? []) };
 }
 
-async function registerWithToken(
-  digest: Uint8Array,
-  claims: FileClaims,
-  options: SignerOptions,
-): Promise<RegisteredFile> {
+function registerWithToken(digest: Uint8Array, claims: FileClaims, options: SignerOptions): Promise<RegisteredFile> {
   const { subject, contentType, revive, addPage, original, replaces } = claims;
   if (replaces !== undefined) {
-    const earlierSubject = replaces.proof.statement.subject;
-    if ((subject ?? earlierSubject) !== earlierSubject)
-      throw new AttestryError("USAGE", `With a token, a replacement keeps its record number, ${earlierSubject}.`);
+    checkNumberKept(replaces, subject);
     return endWithToken(replaces, { digest, contentType, revive }, options);
   }
 
@@ -120,14 +122,22 @@ async function registerWithToken(
   return postWithToken("/v1/notarize", { ...file, revive, addPage }, options);
 }
 
+/** @throws USAGE */
+export function checkNumberKept({ proof: { statement } }: FileEnding, subject: string | undefined): void {
+  if ((subject ?? statement.subject) !== statement.subject)
+    throw new AttestryError("USAGE", `With a token, a replacement keeps its record number, ${statement.subject}.`);
+}
+
 /**
  * Revokes or replaces a file. The server plans each request by the same rules, but it does not see the files on this
  * disk. So the plan is made here first, and each entry gets a request, which does nothing if the entry has ended by then.
+ * @param endTarget sends the request for the file's own entry, in place of the usual one
  */
 export async function endWithToken(
   ending: FileEnding,
   replacement: FileReplacement | undefined,
   options: SignerOptions,
+  endTarget?: (entry: number) => Promise<RegisteredFile>,
 ): Promise<FileRegistration> {
   const { reason, scope } = ending;
   const target = ending.proof.statement;
@@ -140,26 +150,20 @@ export async function endWithToken(
   const end = (entry: number): Promise<RegisteredFile> =>
     postWithToken(file ? "/v1/supersede" : "/v1/revoke", { ...members, entry, revive: replacement?.revive }, options);
 
-  const result = await end(await findEntryIndex(plan.target.statement, options));
+  const result = await (endTarget ?? end)(await findEntryIndex(plan.target.statement, options));
   for (const { index } of plan.others) await end(index);
   checkStillCurrent(result.index, result.proof);
   return { ...result, stillInForce: plan.remaining };
 }
 
-/**
- * Looks up the index of the statement's entry at this notary. The index in a proof cannot be used: it may be from another
- * log, and the same number would then be another entry here.
- * @throws NOT_FOUND
- */
-async function findEntryIndex({ digest, issuer, subject, entry }: Statement, options: SignerOptions): Promise<number> {
-  const notary = createNotaryClient({ url: chooseServer(options) });
-  const { entries } = await collectEntries(notary, { digest, issuer, subject }, maxLookedUp);
-  const index = entries.find((found) => found.leafHash === encodeHex(leafHash(entry)))?.index;
-  if (index === undefined) throw new AttestryError("NOT_FOUND", "This server does not have the proof's entry.");
-  return index;
+/** Repeats a request while the notary is busy or unreachable, or an earlier attempt still holds an upload. */
+export function retryRequest<T>(attempt: () => Promise<T>): Promise<T> {
+  return retry(attempt, (error, failures) =>
+    isTransientUploadError(error) ? computeRetryDelayMs(error, retryDelaysSeconds[failures - 1]) : undefined,
+  );
 }
 
-/** Repeats the request while the notary is busy or unreachable. Its idempotency key keeps that from registering twice. */
+/** The idempotency key keeps a repeated request from registering twice. */
 async function postWithToken(
   path: string,
   request: object,
@@ -167,12 +171,9 @@ async function postWithToken(
 ): Promise<RegisteredFile> {
   const send = createSend({ url: chooseServer({ server, data }), token, checkVersion: true });
   const headers = { "idempotency-key": randomUUID() };
-  const bytes = await retry(
-    () => send({ path, method: "POST", body: JSON.stringify(request), contentType: "application/json", headers }),
-    (error, failures) =>
-      isAttestryError(error) && error.facts.retry
-        ? computeRetryDelayMs(error, retryDelaysSeconds[failures - 1])
-        : undefined,
+  const body = JSON.stringify(request);
+  const bytes = await retryRequest(() =>
+    send({ path, method: "POST", body, contentType: "application/json", headers }),
   );
   const answer = tryParseJson(bytes, answerSchema);
   if (answer === undefined)

@@ -4,13 +4,15 @@ import { parseScope } from "@attestry/core/internal/versions";
 import { endEntries } from "../notarize/end-entries.ts";
 import { readFileToRevoke } from "../notarize/read-earlier-file.ts";
 import { checkText } from "../settings/cli-settings.ts";
-import { checkOptions, checkPathOrBytes, checkString, notaryOptionKinds } from "./arguments.ts";
+import { checkOptions, checkString, notaryOptionKinds } from "./arguments.ts";
+import { resolveReference } from "./file-reference.ts";
 import { chooseKey, connectWithKey, endWithToken, listStillInForce } from "./registrar.ts";
-import type { Revoked, RevokeOptions } from "./types.ts";
+import type { FileReference, Revoked, RevokeOptions } from "./types.ts";
 
-export async function revoke(input: string | Uint8Array, options: RevokeOptions): Promise<Revoked> {
+export async function revoke(file: FileReference, options: RevokeOptions): Promise<Revoked> {
   const key = chooseKey(options);
-  checkArguments(input, options);
+  checkArguments(options);
+  const input = await resolveReference(file, "The proof", options);
   const { reason, trust } = options;
   const ending = { scope: parseScope(options), ...(await readFileToRevoke(input)), reason, trust };
 
@@ -22,8 +24,7 @@ export async function revoke(input: string | Uint8Array, options: RevokeOptions)
 }
 
 /** @throws USAGE */
-function checkArguments(input: unknown, options: RevokeOptions): void {
-  checkPathOrBytes(input, "The proof");
+function checkArguments(options: RevokeOptions): void {
   checkOptions(options, {
     ...notaryOptionKinds,
     key: "object",

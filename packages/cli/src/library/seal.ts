@@ -74,6 +74,7 @@ function checkArguments(file: unknown, options: SealOptions): void {
   checkPathOrBytes(file, "The file");
   checkOptions(options, {
     ...signingOptionKinds,
+    revive: "boolean",
     token: "string",
     printAddress: "string",
     pdfCertificate: "string",

@@ -23,13 +23,19 @@ export interface KeyOptions {
   readonly data?: string | undefined;
 }
 
+/** A file's content. A stream is read once, and never held in memory as a whole. */
+export type FileContent = Uint8Array | Blob | AsyncIterable<Uint8Array>;
+
+/** The result of `notarize`, an entry number, the path of a file or its proof, or the bytes of a proof or a sealed PDF. */
+export type FileReference = Notarized | NotarizedBytes | number | string | Uint8Array;
+
 /** Who signs a file, and what is stated about it. */
 export interface NotarizeOptions extends NotaryOptions {
   /** From `loadKey`, or your own `Signer`. The notary must have enrolled it. Without a key, pass `token`. */
   readonly key?: Signer | undefined;
   /** The number of the record that the file belongs to. It is public. Default: the file's hash. */
   readonly subject?: string | undefined;
-  /** The media type. Default: by the file's extension. */
+  /** The media type. Default: by the file's extension, or a Blob's type. */
   readonly type?: string | undefined;
   /** The issuer's name. Default: the one that the key is enrolled under. */
   readonly issuer?: string | undefined;
@@ -38,19 +44,19 @@ export interface NotarizeOptions extends NotaryOptions {
   /** The folder for the proof. Default: beside the file. */
   readonly out?: string | undefined;
   /**
-   * The path or the bytes of an earlier file's proof, which this file replaces, and the public reason. The record number
-   * is kept. `all`, `only` and `trust` are as for `revoke`.
+   * The earlier file that this file replaces, and the public reason. The record number is kept. `all`, `only` and `trust`
+   * are as for `revoke`.
    */
   readonly supersedes?:
-    | ({ readonly proof: string | Uint8Array } & Pick<RevokeOptions, "reason" | "all" | "only" | "trust">)
+    | ({ readonly proof: FileReference } & Pick<RevokeOptions, "reason" | "all" | "only" | "trust">)
     | undefined;
-  /** Declares the file as a further page of a record whose number already has a file. */
-  readonly addPage?: boolean | undefined;
-  /** Registers a file even if it has a proof. The earlier proof is kept, and so is the record number. */
+  /** Notarizes a path again even if it has a proof, or has changed. The earlier proof and the record number are kept. */
   readonly force?: boolean | undefined;
-  /** Puts a revoked or replaced file back in force, or stores an erased file again. */
+  /** Notarizes content that you have revoked or replaced, and with `store` stores content that was erased. */
   readonly revive?: boolean | undefined;
-  /** Also stores the file in the notary's vault. An interrupted upload resumes at the next call. */
+  /** Adds a further file to a record number under which you have one in force. Otherwise that is refused. */
+  readonly addPage?: boolean | undefined;
+  /** Also stores the file in the notary's vault, only once if the call is repeated. */
   readonly store?: boolean | undefined;
   /** With `store`: the class that sets the retention. */
   readonly recordClass?: string | undefined;
@@ -78,8 +84,46 @@ export interface Notarized extends Pick<Revoked, "stillInForce"> {
 }
 
 /** Bytes that have a proof. */
-export interface NotarizedBytes extends Pick<Notarized, "hash" | "stillInForce"> {
+export interface NotarizedBytes extends Pick<Notarized, "hash" | "object" | "stillInForce"> {
   /** The proof file. Keep it. */
+  readonly proof: Uint8Array;
+  /** Its entry in the log. */
+  readonly index: number;
+}
+
+/** What to download, with a token that has stored it, or that has the role reader. */
+export interface DownloadOptions extends Pick<VerifyFileOptions, "server" | "data" | "trust" | "timeout"> {
+  /** Default: `$ATTESTRY_TOKEN`, or `admin.token` in `data` for that folder's own notary. */
+  readonly token?: string | undefined;
+  /** It is not used. So all calls can share one object of options. */
+  readonly key?: Signer | undefined;
+  /** The path of a new file for the content. Without it, the content is returned, and may have at most 1 GiB. */
+  readonly out?: string | undefined;
+  /** For the custody record. Default: `viewing`. */
+  readonly purpose?: string | undefined;
+}
+
+/** A stored file with its verdict. `isReliable` is false if the file is no longer in force, and `standing` says why. */
+export interface Downloaded extends FileVerification {
+  /** The server's current proof of the file. */
+  readonly proof: Uint8Array;
+}
+
+/** The content of a stored file, with its verdict. */
+export interface DownloadedBytes extends Downloaded {
+  /** They have the hash that was notarized. */
+  readonly bytes: Uint8Array;
+}
+
+/** How long to wait for an anchor. `key` and `token` are not used. */
+export interface AnchorOptions extends Pick<NotarizeOptions, "server" | "data" | "key" | "token"> {
+  /** Milliseconds, after which the call rejects with `UNAVAILABLE_TIMEOUT`. Default: two hours. */
+  readonly timeout?: number | undefined;
+}
+
+/** A file whose entry is final on a ledger or, if the server has no ledger, has a time stamp. */
+export interface Anchored {
+  /** The proof with that evidence. Keep it in place of the earlier one. */
   readonly proof: Uint8Array;
   /** Its entry in the log. */
   readonly index: number;
@@ -130,7 +174,7 @@ export interface NotarizedFolder {
 export interface SealOptions
   extends Pick<
     NotarizeOptions,
-    "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain" | "addPage" | "revive"
+    "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain" | "revive" | "addPage"
   > {
   /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
   readonly out?: string | undefined;
@@ -163,7 +207,7 @@ export interface Sealed {
 }
 
 /** A PDF's bytes that carry their proof. */
-export interface SealedBytes extends NotarizedBytes, Pick<Sealed, "hasAddress"> {
+export interface SealedBytes extends Omit<NotarizedBytes, "object">, Pick<Sealed, "hasAddress"> {
   /** The sealed copy. */
   readonly pdf: Uint8Array;
 }

@@ -1,11 +1,15 @@
 // Tests the library with a token in place of a key, and with bytes in place of paths.
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { execFile } from "node:child_process";
+import { randomBytes } from "node:crypto";
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { pathToFileURL } from "node:url";
+import { promisify } from "node:util";
 import { parseProofFile } from "@attestry/core";
 import { paper } from "../../../registers/test-kit/counter.ts";
+import { toOutputPattern } from "../../test-kit/follow-page.ts";
 import { run, runJson, startNotary, startSuite, temporaryHome } from "../../test-kit/program.ts";
 import { loadKey, notarize, revoke, seal, verifyFile, vouch } from "./index.ts";
 
@@ -181,7 +185,7 @@ test("a token revokes nobody else's entry, and options that would be ignored are
   const { proof } = await notarize(bytes, signers.key);
   await assert.rejects(revoke(proof, { ...signers.token, reason }), { code: "POLICY_FORBIDDEN" });
   await assert.rejects(notarize(bytes, { ...user, token: "wrong" }), { code: "POLICY_UNAUTHORISED" });
-  for (const wrong of [{ store: true }, { out: home }, { issuer: "Other" }])
+  for (const wrong of [{ force: true }, { addPage: true }, { out: home }, { issuer: "Other" }])
     await assert.rejects(notarize(bytes, { ...signers.token, ...wrong }), { code: "USAGE" });
   await assert.rejects(revoke(bytes, { ...signers.token, reason }), /is not a proof or a sealed PDF/);
 });
@@ -190,7 +194,8 @@ test("the manual's example runs unchanged", async (t) => {
   const example = readFileSync(join(import.meta.dirname, "../../../../examples/vendor.js"), "utf8");
   const library = JSON.stringify(new URL("./index.ts", import.meta.url).href);
   writeFileSync(join(home, "vendor.mjs"), example.replace('"attestry"', library));
-  writeFileSync(join(home, "permit.pdf"), await paper("example"));
+  for (const name of ["permit.pdf", "permit-2.pdf"]) writeFileSync(join(home, name), await paper(`example ${name}`));
+  rmSync(join(home, "permit.pdf.proof"), { force: true });
   const [folder, environment] = [process.cwd(), process.env];
   t.after(() => {
     process.chdir(folder);
@@ -202,6 +207,28 @@ test("the manual's example runs unchanged", async (t) => {
   await import(pathToFileURL(join(home, "vendor.mjs")).href);
   assert.deepEqual(
     log.mock.calls.flatMap((call) => call.arguments),
-    [true, false],
+    [true, "revoked"],
   );
+});
+
+test("the curl commands of the vendors' guide run unchanged", async (t) => {
+  const guide = readFileSync(join(import.meta.dirname, "../../../../docs/develop/vendors.md"), "utf8");
+  const [text = ""] = guide.replaceAll(/^ {3}/gm, "").split("## Revoke a file");
+  const blocksOf = (language: string): string =>
+    Array.from(text.matchAll(new RegExp(`^\`{3}${language}\\n(.*?)^\`{3}`, "gms")), ([, block]) => block).join("");
+  const folder = temporaryHome(t);
+  for (const name of ["permit.pdf", "permit-2.pdf"]) writeFileSync(join(folder, name), await paper(`guide ${name}`));
+  writeFileSync(join(folder, "hearing.mp4"), randomBytes(3_000_000));
+  const added = await runJson(["token", "add", "Guide", "--role", "issuer", ...notaryArgs], { home });
+
+  // Each answer ends a line, as it does on a terminal.
+  const script = `curl() { command curl --silent --fail-with-body "$@" && echo; }\n${blocksOf("sh")}`;
+  const env = { PATH: process.env["PATH"], ATTESTRY_SERVER: notary.url, ATTESTRY_TOKEN: added.values[0].token };
+  const { stdout } = await promisify(execFile)("sh", ["-ec", script], { cwd: folder, env });
+
+  const shown = stdout.replaceAll("\r", "").replaceAll(/"entry":\d+/g, '"entry":8');
+  assert.match(shown, toOutputPattern(blocksOf("text")));
+  assert.equal(shown.match(/"isReliable":true/g)?.length, 2);
+  assert.match(shown, /"size":3000000,"subject":"2026-18",.*"contentType":"video\/mp4"/);
+  assert.deepEqual(readFileSync(join(folder, "copy.pdf")), readFileSync(join(folder, "permit.pdf")));
 });

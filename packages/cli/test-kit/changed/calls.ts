@@ -29,6 +29,7 @@ export const triedThrough: Readonly<Record<string, string>> = {
   "readApplication()": "approveStep()",
   record: "notarize",
   resubmit: "notarize",
+  "waitForAnchor()": "proof refresh",
   watch: "notarize",
 };
 

@@ -1,11 +1,12 @@
 /** The calls that save what a notary serves. */
 import assert from "node:assert/strict";
 import { hash } from "node:crypto";
-import { readFileSync, writeFileSync } from "node:fs";
+import { existsSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { openSealedPdf, parseProofFile, parseTrustFile, sha256, verify } from "@attestry/core";
 import { createRegisterClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
 import { isInLog } from "@attestry/core/client/judge";
+import { download } from "../../src/library/index.ts";
 import { birth, certifiedBirth, imported, sale, title } from "../lost/register.ts";
 import type { Office } from "../lost/trial.ts";
 import { stored } from "../lost/vault.ts";
@@ -126,6 +127,15 @@ export const downloadCalls: Readonly<Record<string, CallScenario>> = {
   "vault get, by proof": gettingBy((file) => `${file}.proof`),
   "vault get, by hash": gettingBy((file) => `sha256:${hash("sha256", file)}`),
   "vault get, by id": gettingBy((_, object) => object),
+  async "download()"(office, id) {
+    await stored(office, id);
+    const out = join(office.home, `${id}.copy`);
+    return {
+      reset: () => rmSync(out, { force: true }),
+      run: ({ server, data }) => download(join(office.home, id), { server, data, token: office.token, out }),
+      check: () => assert.ok(!existsSync(out) || readFileSync(out, "utf8") === id, "it saves another file"),
+    };
+  },
   "VaultClient.export": returning(async (office, id) => {
     await stored(office, id);
     return async ({ server }) => {
