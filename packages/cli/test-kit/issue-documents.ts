@@ -20,7 +20,7 @@ export interface IssuedDocuments {
   readonly outdated: readonly string[];
   /** Its papers from afterwards. */
   readonly struck: readonly string[];
-  /** Revokes `closed.pdf`, and `permit.pdf`, which `permit-stamped.pdf` contains. */
+  /** Revokes `closed.pdf`, and `permit.pdf`, of which `permit-stamped.pdf` is a copy. */
   revokePermits(): Promise<void>;
 }
 

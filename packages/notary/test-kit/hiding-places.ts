@@ -163,6 +163,10 @@ const places: Readonly<Record<string, DeedParts>> = {
     page: "/Annots[<</Subtype/Square/Rect[70 595 190 615]/IC[0 0 0]/C[0 0 0]>>]",
   },
   "a picture under a black bar": pictured([secretPicture], `${drawPicture} 100 490 60 40 re f`),
+  "a picture under a black highlight": {
+    ...pictured([secretPicture], `${drawPicture} /G gs 100 490 60 40 re f`),
+    resources: "/XObject<</P 6 0 R>>/ExtGState<</G<</BM/Multiply>>>>",
+  },
   "a cropped picture": pictured([secretPicture], `72 500 20 20 re W n ${drawPicture}`),
   "a picture beyond the page": pictured([secretPicture], `1 0 0 1 900 0 cm ${drawPicture}`),
   "transparent pixels": pictured([

@@ -51,7 +51,6 @@ interface Graphics {
   readonly hasShapedClip?: boolean;
   readonly lineWidth?: number;
   readonly isFaint?: boolean;
-  readonly isHighlight?: boolean;
   readonly isTextInvisible?: boolean;
   /** How many forms and fonts enclose the stream. */
   readonly depth: number;
@@ -163,7 +162,7 @@ export function copyContent(
     if (kind === "drawing" && (operator === "n" ? !path.isClip : graphics.isFaint))
       throw new HiddenContent("a drawing");
     if (operator !== "n" && path.segments > 0)
-      page.paint({ box, kind, isOpaque: (isFilled || halfWidth > 1.5) && !graphics.isHighlight }, graphics.clip);
+      page.paint({ box, kind, isOpaque: isFilled || halfWidth > 1.5 }, graphics.clip);
 
     if (path.isClip) {
       const hasShapedClip = graphics.hasShapedClip === true || path.segments > 5;
@@ -182,10 +181,7 @@ export function copyContent(
     const copy = copyNumbers(state.source, original, "LW LC LJ ML CA ca SA");
     if (copy.has("/LW")) graphics = { ...graphics, lineWidth: Number(copy.get("/LW")) };
     if (copy.has("/ca")) graphics = { ...graphics, isFaint: Number(copy.get("/ca")) < 0.05 };
-    if (member("/BM") !== undefined) {
-      copy.set("/BM", blendMode);
-      graphics = { ...graphics, isHighlight: blendMode === "/Multiply" };
-    }
+    if (member("/BM") !== undefined) copy.set("/BM", blendMode);
     const dash = listOf(state.source, member("/D"));
     if (kindOf(dash[0] ?? "", "d") === "[" && isNumber(dash[1])) copy.set("/D", dash.slice(0, 2));
     return copyOnce(state, encodePdfValue(copy), () => copy);
@@ -294,13 +290,14 @@ function copyObject(
 ): PdfDictionary {
   const member = (key: string) => memberOf(page.state.source, object, key);
   if (!isReference(object) || member("/OC") !== undefined) throw new NotCopyable("a layer");
+  if (graphics.isFaint) throw new HiddenContent("a transparent object");
   if (member("/Subtype") === "/Form") return copyForm(page, object, member("/Resources") ?? outerResources, graphics);
 
   const copy = copyImage(page.state, object);
   const box = extendBox(emptyBox, cornersOf([0, 0, 1, 1]), graphics.matrix);
   const isStencil = copy.get("/ImageMask") === "true" && Number(copy.get("/Width")) > 16;
   const isSpeck = contains([box[0], box[1], box[0], box[1]], box) && Number(copy.get("/Height")) > 64;
-  if (graphics.isFaint || isSpeck) throw new HiddenContent("a picture that does not show");
+  if (isSpeck) throw new HiddenContent("a picture that is too small to see");
   if (graphics.hasShapedClip) throw new NotCopyable("a picture in a shape");
   page.paint({ box, kind: isStencil ? "stencil" : "picture", isOpaque: !isStencil }, graphics.clip);
   return copy;

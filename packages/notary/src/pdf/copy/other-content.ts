@@ -43,7 +43,7 @@ export function hasContentOutsidePages(file: Uint8Array, source: PdfReader): boo
  * @param wholeStreams the number of streams that the copy has whole
  */
 export function hasOnlyPages(file: Uint8Array, source: PdfReader, wholeStreams: number): boolean {
-  const [first = "", ...others] = textOf(file).split(/(?<=>>\s*)stream\r?\n.*?endstream/s);
+  const [first = "", ...others] = textOf(file).split(/stream(?<=>>\s*stream)\r?\n.*?endstream/s);
   const info = source.resolve(source.trailer.get("/Info"));
   const allowed = ["/Producer", "/Creator", "/CreationDate", "/ModDate"].map((key) => memberOf(source, info, key));
 

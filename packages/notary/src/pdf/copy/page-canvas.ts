@@ -11,7 +11,7 @@ export interface Painting {
   readonly box: Box;
   /** A `drawing` has enough segments to be a letter or a signature. A `stencil` paints only its own strokes. */
   readonly kind: "picture" | "stencil" | "drawing" | "shape";
-  /** False for a thin line, and for a highlight. */
+  /** False for a thin line and a stencil. */
   readonly isOpaque: boolean;
 }
 

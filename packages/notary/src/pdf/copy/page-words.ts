@@ -34,6 +34,9 @@ const invisibleMode = 3;
 /** Points. A letter as thin as this may be drawn a pixel beside its box. */
 const thinStroke = 1.5;
 
+export const isPaintedText = (object: number): boolean =>
+  call("FPDFTextObj_GetTextRenderMode", object) !== invisibleMode;
+
 function areaScaleOf(object: number): number {
   const [a = 0, b = 0, c = 0, d = 0] = readFloats(6, (at) => call("FPDFPageObj_GetMatrix", object, at));
   return Math.abs(a * d - b * c);
@@ -113,7 +116,7 @@ function readLetter(textPage: number, index: number): Letter | undefined {
     cell: [x1, y1, x2, y2],
     size: Math.abs(a) >= Math.abs(b) ? y2 - y1 : x2 - x1,
     angle: Math.atan2(b, a),
-    isPainted: call("FPDFTextObj_GetTextRenderMode", object) !== invisibleMode,
+    isPainted: isPaintedText(object),
     isTested: isBlankGlyph || (hasStrokes && !/\p{P}/u.test(text)),
   };
 }

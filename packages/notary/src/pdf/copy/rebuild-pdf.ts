@@ -21,10 +21,11 @@ import { createPdfEditor, type PdfEditor } from "../pades/pdf/pdf-editor.ts";
 import { saveDocument, withDocument } from "../scan/pdfium.ts";
 import { createPdfFromImages, type PdfImage } from "../scan/picture-pdf.ts";
 import { copyContent } from "./copy-content.ts";
-import { type CopyState, copyNumbers, HiddenContent, NotCopyable } from "./copy-state.ts";
+import { type CopyState, HiddenContent, isNumber, NotCopyable } from "./copy-state.ts";
 import { copyLanguage, copyTags } from "./copy-tags.ts";
 import { hasContentOutsidePages, hasOnlyPages } from "./other-content.ts";
 import { createPageCanvas } from "./page-canvas.ts";
+import { memberOf } from "./source-pdf.ts";
 import type { PageSurvey } from "./survey-page.ts";
 import { addTextLayer, layerFontName } from "./text-layer.ts";
 
@@ -64,7 +65,7 @@ export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[
     const original = sourcePages.length === surveys.length ? sourcePages[index] : undefined;
     const keepsTags = hasTags && survey.recognizedWords.length === 0;
     const content = original === undefined ? new NotCopyable() : copyPage(state, original, survey, keepsTags);
-    const unit = copyNumbers(source, original?.entries, "UserUnit");
+    const unit = memberOf(source, original?.entries, "/UserUnit");
     const node = addPage(editor, survey, content instanceof NotCopyable ? undefined : content, { write, unit });
     return { survey, original, content, node, keepsTags: keepsTags && !(content instanceof NotCopyable) };
   });
@@ -130,7 +131,7 @@ function addPage(
   editor: PdfEditor,
   { box, turns, shownWords, recognizedWords }: PageSurvey,
   content: PageContent | undefined,
-  { write, unit }: { readonly write: (value: PdfValue) => PdfValue; readonly unit: PdfDictionary },
+  { write, unit }: { readonly write: (value: PdfValue) => PdfValue; readonly unit: PdfValue | undefined },
 ): PdfNode {
   const placement = formatNumbers([box[2] - box[0], 0, 0, box[3] - box[1], box[0], box[1]]);
   const operators = ["q", content?.operators ?? `${placement} cm ${turnBack[turns]} cm ${pictureName} Do`, "Q"];
@@ -149,10 +150,11 @@ function addPage(
     Parent: editor.catalog.entries.get("/Pages") as PdfValue,
     MediaBox: formatNumbers(box).split(" "),
     Rotate: String(90 * turns),
+    ...(isNumber(unit) && Number(unit) > 0 && { UserUnit: unit }),
     Resources: resources,
     Contents: editor.addStream(stream, dictionaryOf({ Filter: "/FlateDecode" })),
   });
-  return editor.resolveNode(editor.add(new Map([...entries, ...unit])));
+  return editor.resolveNode(editor.add(entries));
 }
 
 /** @param pictures by the number of their page, from `drawPage` */

@@ -5,7 +5,7 @@
 import type { PDFiumDocument, PDFiumPage } from "@hyzyla/pdfium";
 import type { Box } from "../pades/page-strip.ts";
 import { call, handleOf, loadPage, readFloats, toCString, withDocument } from "../scan/pdfium.ts";
-import { type Letter, listObjects, type PageObjects, readWords, toPlacedWord } from "./page-words.ts";
+import { isPaintedText, type Letter, listObjects, type PageObjects, readWords, toPlacedWord } from "./page-words.ts";
 import type { PlacedWord } from "./text-layer.ts";
 
 export interface PageSurvey {
@@ -74,16 +74,17 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
   const isRecognized = (word: readonly Letter[]): boolean =>
     !!bare && (unseen.length > shown.length || !word[0]?.isPainted) && liesOnPrint(bare, word);
   const recognized = unseen.filter(isRecognized);
+
+  const isAllShown = !hasStrayText && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
+  const isAnyShown = isAllShown || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
+  const partly = isAnyShown ? "some" : "none";
   page.close();
 
-  const isAnyCovered = hasStrayText || unseen.flat().some(({ isPainted }) => isPainted);
-  const isAnyShown = letters.some((letter) => letter.isPainted && letter.isTested && !hidden.has(letter));
-  const partly = isAnyShown ? "some" : "none";
   return {
     box,
     turns,
     hasAnnotations,
-    shownText: isAnyCovered || words.length === 0 ? partly : "all",
+    shownText: isAllShown ? "all" : partly,
     shownWords: shown.map(toPlacedWord),
     recognizedWords: recognized.map(toPlacedWord),
     // A program that recognizes text also takes some specks for words.
@@ -133,6 +134,11 @@ async function renderWithout(page: PDFiumPage, box: Box, objects: PageObjects["t
   const rendering = await render(page, box);
   for (const object of objects) call("FPDFPageObj_SetIsActive", object, 1);
   return rendering;
+}
+
+async function showsAny(page: PDFiumPage, box: Box, objects: PageObjects["texts"]): Promise<boolean> {
+  if (objects.length === 0) return false;
+  return Buffer.compare((await render(page, box)).data, (await renderWithout(page, box, objects)).data) !== 0;
 }
 
 /** Whether any pixel of the area passes the test. @param inset the share of the area to leave out on each side */

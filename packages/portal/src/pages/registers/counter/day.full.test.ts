@@ -4,6 +4,7 @@ import { readFileSync } from "node:fs";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import { eventually } from "../../../../../ledger/test-kit/chain.ts";
+import { createDeed, deedsByHidingPlace } from "../../../../../notary/test-kit/hiding-places.ts";
 import { startMailServer } from "../../../../../notary/test-kit/mail.ts";
 import { noPdfText, paper, startInstruments, textOf } from "../../../../../registers/test-kit/counter.ts";
 import { clockFrom } from "../../../../../server/test-kit/clock.ts";
@@ -71,6 +72,11 @@ test("a recorder's day", { skip: noPdfText }, async (t) => {
     await follow(clerk, words.links.counter);
     await drop("letter.txt", Buffer.from("Dear recorder"));
     await shows(clerk, words.faults.not_scan);
+    await drop("form.pdf", createDeed({ catalog: "/NeedsRendering true" }));
+    await shows(clerk, words.faults.dynamic_form);
+    await drop("deed.pdf", deedsByHidingPlace["an attachment"] as Buffer);
+    await shows(clerk, words.unseenContent);
+    await look(clerk, "counter-unseen-content");
     // The refusal of a wrong file that arrives after the right one was dropped is not about the right one.
     const held = Promise.withResolvers<() => Promise<void>>();
     await clerk.route(/\/scans$/, (route) => held.resolve(() => route.continue()), { times: 1 });
