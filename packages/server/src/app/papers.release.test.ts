@@ -211,7 +211,7 @@ test("papers", { skip: noScanner || noTagReader }, async (t) => {
   await t.test(
     "a page with a comment, which would not shrink along, is copied as a picture with its words",
     async () => {
-      const doc = new PDFDocument().text("LEASE").note(72, 72, 20, 20, "A comment");
+      const doc = new PDFDocument().text("LEASE").note(72, 172, 20, 20, "A comment");
       const { number } = await record(await finishDocument(doc), "lease", "OAK", "BIRCH");
       const copy = await stranger.paper(number, "certified-copy");
       assert.match(checkTags(copy), /LEASE/);
