@@ -24,7 +24,7 @@ const flags = {
   "--from <position>": "where it begins: 10s, 1:30, or bytes as 64k (default: the beginning)",
   "--to <position>": "where it ends (default: the end)",
   "--without <range>": repeated("cut this out: 10s-20s; may be repeated"),
-  "--channels <numbers>": "keep only these tracks of a video: 1,3",
+  "--channels <numbers>": "keep only these tracks of a video: 1,3 (default: picture and sound)",
   "--blur <range>": repeated("blur the whole picture, or take it from --redacted: 10s-13s; may be repeated"),
   "--mute <range>": repeated("silence the sound: 20s-25s; may be repeated"),
   "--box <place>": repeated("fill left,top,width,height throughout, in percent: 40,10,20,25; may be repeated"),
@@ -113,7 +113,7 @@ async function clip({ output }: CommandContext, options: Options, path: string):
           "USAGE",
           `${proofPath} is not the proof of a recording, so no part of it can be shown to be original.`,
         );
-      const excerpt = await clipRecording(proof, content, choice);
+      const excerpt = await clipRecording(proof, content, { ...choice, withoutDataTracks: true });
       await writeNewFile(out, excerpt.bytes());
       writeFileAtomic(files.proof, excerpt.proof);
       const { parts, unit, isWidened } = excerpt;
@@ -166,6 +166,8 @@ function warnOfDifferences(excerpt: ClipSummary, out: string, output: Output): v
   const granularity =
     unit === "bytes" || extension === undefined ? "whole segments" : "whole groups of frames, from a key frame on";
   if (isWidened) output.note(`The clip or a cut in it was widened to ${granularity}: it is ${formatSpans(excerpt)}.`);
+  for (const channel of excerpt.omittedChannels ?? [])
+    output.note(`Channel ${channel} is left out, since it has subtitles or data. To keep it, list it in --channels.`);
   for (const jump of excerpt.jumps ?? [])
     output.note(`The time stamps jump from ${formatSpan(jump, excerpt)}. Your positions were taken as time stamps.`);
   const isNamedAsStream = /^\.(m2?ts|ts)$/i.test(extname(out));

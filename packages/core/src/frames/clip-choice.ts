@@ -11,6 +11,8 @@ export interface ClipChoice {
   readonly without?: readonly RecordingSpan[] | undefined;
   /** The tracks to keep, starting with 1. Default: all. */
   readonly channels?: readonly number[] | undefined;
+  /** Makes the default for `channels` the picture and the sound, without subtitles, chapters and other data. */
+  readonly withoutDataTracks?: boolean | undefined;
 }
 
 export interface Clip {
@@ -21,6 +23,8 @@ export interface Clip {
   readonly unit: SegmentsReport["unit"];
   /** Whether the clip begins earlier or ends later than was requested, or more was cut out. */
   readonly isWidened: boolean;
+  /** The channels that `withoutDataTracks` has left out. */
+  readonly omittedChannels?: readonly number[];
   /** Where a transport stream's time stamps jump forward. Positions follow the stamps, and the clip is cut there. */
   readonly jumps?: readonly RecordingSpan[];
   /** The file extension of the clip's container, which is the same as the recording's; undefined if it is not known. */

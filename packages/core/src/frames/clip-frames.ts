@@ -44,10 +44,14 @@ import { checkOutsideJumps, checkTimeRunsForward, findTimestampJumps, trimAtJump
 export async function clipFrames(
   tree: FrameTree,
   content: Content,
-  choice: ClipChoice,
+  request: ClipChoice,
   redaction: RedactionOptions | undefined,
   parsedFrames: SignedFrames = parseSignedFrames(tree),
 ): Promise<Omit<Clip, "proof"> & { readonly frames: FrameTree }> {
+  const omittedChannels = findOmittedChannels(request, parsedFrames);
+  const keptChannels = parsedFrames.layout.channels.filter((channel) => !omittedChannels.includes(channel));
+  const choice = omittedChannels.length === 0 ? request : { ...request, channels: keptChannels };
+
   const video = await parseSignedVideo(content, parsedFrames);
   if (video === undefined || video.container === "matroska") throw changedContentError();
   const jumps = video.container === "transport" ? findTimestampJumps(parsedFrames) : [];
@@ -135,6 +139,7 @@ export async function clipFrames(
     unit: "seconds",
     isWidened: isWidened(choice, parts, wholeSpan, 0.05),
     extension: extensionOf(video),
+    ...(omittedChannels.length > 0 && { omittedChannels }),
     ...(jumps.length > 0 && { jumps: toSpans(jumps) }),
     async *bytes() {
       const writer = plannedWriter ?? (await createWriter());
@@ -142,6 +147,14 @@ export async function clipFrames(
       yield* writeFrames(writer, frames());
     },
   };
+}
+
+/** A recording that has nothing but data keeps it. */
+function findOmittedChannels({ channels, withoutDataTracks }: ClipChoice, { layout, tracks }: SignedFrames): number[] {
+  const dataChannels = layout.channels.filter((channel) => tracks[channel - 1]?.kind === "data");
+  return withoutDataTracks && channels === undefined && dataChannels.length < layout.channels.length
+    ? dataChannels
+    : [];
 }
 
 function extensionOf(video: ClipSource): Clip["extension"] {

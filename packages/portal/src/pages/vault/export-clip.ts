@@ -20,6 +20,8 @@ export interface ClipRequest {
   readonly range: RecordingSpan;
   /** For a video: the file whose positions go with the clip. */
   readonly routeFile?: RouteFile | undefined;
+  /** For a video: whether its own data tracks go with the clip. */
+  readonly keepsDataTracks?: boolean;
   /** For telemetry: the vehicle whose table and map go with the clip. */
   readonly vehicle?: string | undefined;
 }
@@ -56,10 +58,10 @@ export async function exportClip(context: ClipContext, request: ClipRequest): Pr
   const { object, signal } = context;
   const { clipRecording } = await import("@attestry/core/frames");
   const fullContent = openContent(context, object);
-  const clip = await clipRecording(
-    ...narrowToRange(parseProofFile(request.proof), fullContent, request.range),
-    request.range,
-  );
+  const clip = await clipRecording(...narrowToRange(parseProofFile(request.proof), fullContent, request.range), {
+    ...request.range,
+    withoutDataTracks: !request.keepsDataTracks,
+  });
   const content = await readToBlob(clip.bytes(), signal, () => {});
   const span = {
     from: Math.min(...clip.parts.map(({ from }) => from)),

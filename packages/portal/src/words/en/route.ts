@@ -21,7 +21,7 @@ export const route = {
     `The signed data also shows ${count === 1 ? "1 other vehicle" : `${count} other vehicles`}: ${names}. They cannot be removed without breaking the proof, so the recipient gets them too.`,
   tooLong: "That is too much for one table and map. Choose a shorter time. Nothing was exported.",
   include: "Add the positions, with a table and a map",
-  embeddedNote: "The positions are a part of the video, so the clip includes the positions for its time range.",
+  keepEmbedded: "Keep the video’s data tracks, with its positions",
   noPositions: "There are no positions between these times.",
   included: (from: string, to: string): string => `The positions from ${from} to ${to} go with the clip.`,
   wider: "That is more than the clip shows, since they were signed in larger pieces.",

@@ -22,7 +22,7 @@ export const route: typeof en = {
     `Los datos firmados también muestran ${count === 1 ? "otro vehículo" : `otros ${count} vehículos`}: ${names}. No se pueden quitar sin romper la prueba, así que el destinatario también los recibe.`,
   tooLong: "Es demasiado para una tabla y un mapa. Elija un tiempo más corto. No se exportó nada.",
   include: "Agregar las posiciones, con una tabla y un mapa",
-  embeddedNote: "Las posiciones son parte del video, así que el fragmento lleva las de sus segundos.",
+  keepEmbedded: "Conservar las pistas de datos del video, con sus posiciones",
   noPositions: "No hay posiciones entre estos tiempos.",
   included: (from, to) => `Las posiciones de ${from} a ${to} van con el fragmento.`,
   wider: "Es más de lo que muestra el fragmento, porque se firmaron en partes más grandes.",

@@ -49,6 +49,7 @@ export function ClipForm({ proof, recording, range, positions, playbackSeconds, 
   const [isSubmitted, setSubmitted] = useState(false);
   const [request, setRequest] = useState<ClipRequest & { readonly attempt: number }>();
   const [includesRoute, setIncludesRoute] = useState(false);
+  const [keepsDataTracks, setKeepsDataTracks] = useState(false);
   const textOf = (end: RangeEnd): string =>
     inputs[end]?.at === range[end] ? (inputs[end]?.text ?? "") : formatTimecode(range[end], language);
   const onInput = (end: RangeEnd, text: string): void => {
@@ -67,7 +68,7 @@ export function ClipForm({ proof, recording, range, positions, playbackSeconds, 
     if (isInvalid) return;
     const additions =
       "route" in positions
-        ? { routeFile: includesRoute ? positions.route.file : undefined }
+        ? { routeFile: includesRoute ? positions.route.file : undefined, keepsDataTracks }
         : { vehicle: positions.vehicle };
     const clipRange = { from: range.from, to: range.to };
     setRequest((previous) => ({ proof, range: clipRange, ...additions, attempt: (previous?.attempt ?? 0) + 1 }));
@@ -95,6 +96,13 @@ export function ClipForm({ proof, recording, range, positions, playbackSeconds, 
             </div>
           ))}
         </div>
+        {"route" in positions && positions.route.embeddedTracks.length > 0 && (
+          <Checkbox
+            label={copyProps.context.words.route.keepEmbedded}
+            isChecked={keepsDataTracks}
+            onChange={setKeepsDataTracks}
+          />
+        )}
         {"route" in positions ? (
           <RouteChoice
             words={copyProps.context.words.route}
@@ -127,12 +135,11 @@ interface RouteChoiceProps extends NoticeProps {
   onChange(isChecked: boolean): void;
 }
 
-function RouteChoice({ words, route: { file, embeddedTracks }, range, isChecked, onChange }: RouteChoiceProps): VNode {
+function RouteChoice({ words, route: { file }, range, isChecked, onChange }: RouteChoiceProps): VNode {
   const plan = useMemo(() => file && planPositions(file, range), [file, range.from, range.to]);
   const hasPositions = file !== undefined && file.tracks.length > 0;
   return (
     <>
-      {embeddedTracks.length > 0 && <p>{words.embeddedNote}</p>}
       {hasPositions && <Checkbox label={words.include} isChecked={isChecked} onChange={onChange} />}
       <div role="status">{hasPositions && isChecked && <PlanNotice words={words} plan={plan} />}</div>
     </>

@@ -184,7 +184,7 @@ test("a drone's route follows its picture, and goes with a clip", { skip: withou
   await page.goto(`${server.url}/vault/${await idOf("DJI_0043.MP4")}`);
   await show(page, "Play here");
   await checkInStep(page, 9.5, 9);
-  await page.getByText("The positions are a part of the video").waitFor();
+  await page.getByText("Keep the video’s data tracks").click();
   await chooseRange(page, "0:04", "0:08");
   const [clip = ""] = (await exportClip(agency, "embedded")).paths;
   await page.route("**/working-cop*", (route) => route.abort());
