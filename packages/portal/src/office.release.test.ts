@@ -142,6 +142,7 @@ async function questions(office: Office): Promise<void> {
   await screenshot(clerk, "office-no-number", { fullPage: false });
   await clerk.locator("#record-number:focus").fill("2026\u2011004711\u00a0");
   await press(clerk, "Register 3 files");
+  await press(clerk, `Add as another page (${annex.name})`);
   await clerk.getByText("1 of 3 registered").waitFor();
   await inSight(clerk.getByText("2 files are already registered."));
   await clerk.reload();

@@ -1,5 +1,5 @@
 /** Revokes or replaces a file with a key, together with the entries that would keep the file in force. */
-import { AttestryError, encodeHex, leafHash, parseProofFile, type Statement } from "@attestry/core";
+import { AttestryError, encodeHex, equalBytes, leafHash, parseProofFile, type Statement } from "@attestry/core";
 import {
   type EndingPlan,
   type EndingRequest,
@@ -48,7 +48,25 @@ export async function endEntries(
   replacement?: FileReplacement,
 ): Promise<EndingResult> {
   const plan = await planFileEnding(connection, ending, replacement);
+  const result = await carryOut(connection, ending, plan, replacement);
+  // Planning again would take a file that was corrected in place for the version to replace.
+  const isInPlace = replacement !== undefined && equalBytes(replacement.digest, ending.proof.statement.digest);
+  const isOwnFile = connection.identity.issuer === ending.proof.statement.issuer;
+  if (plan.claims.length === 0 || ending.scope === "only" || isInPlace || !isOwnFile) return result;
 
+  // A copy that was registered between the plan and its statements would keep the file in force.
+  const latePlan = await planFileEnding(connection, { ...ending, scope: ending.scope ?? "record" }, replacement);
+  if (latePlan.existing === undefined || latePlan.claims.length === 0) return result;
+  const late = await carryOut(connection, ending, latePlan, replacement);
+  return { ...result, ended: [...late.ended, ...result.ended] };
+}
+
+async function carryOut(
+  connection: IssuerConnection,
+  ending: FileEnding,
+  plan: EndingPlan,
+  replacement: FileReplacement | undefined,
+): Promise<EndingResult> {
   const earlierResult = await fetchEarlierResult(connection, plan);
   const statements = await Promise.all(plan.claims.map((claims) => signDigest(claims.digest, connection, claims)));
   const results =

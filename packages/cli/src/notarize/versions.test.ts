@@ -114,6 +114,20 @@ test("in a folder of many files, only the revoked one is skipped", async () => {
   assert.deepEqual([withdrawn, files.length], [[join(home, "batch-copy/7.txt")], 39]);
 });
 
+test("a copy that is registered while its file is being revoked is revoked too", async () => {
+  const bytes = write("permit 9.txt");
+  const { proof } = await notarize(bytes, signers.key);
+  // The key is first used when the revocation has been planned.
+  let copy: Promise<unknown> | undefined;
+  const sign = async (data: Uint8Array): Promise<Uint8Array> => {
+    copy ??= notarize(bytes, signers.key);
+    await copy;
+    return signers.key.key.sign(data);
+  };
+  await revoke(proof, { ...signers.key, key: { publicKey: signers.key.key.publicKey, sign }, reason });
+  assert.equal(await verdictOf(bytes), "revoked");
+});
+
 test("the routes for tokens refuse withdrawn content without revive, and the rest of a batch is registered", async () => {
   const [sha256, otherHash] = ["permit 2", "permit 3"].map((text) => createHash("sha256").update(text).digest("hex"));
   const [unnumbered, numbered] = [

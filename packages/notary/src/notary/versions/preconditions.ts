@@ -68,26 +68,31 @@ async function isBrokenByLog(
 
 /** The entries that come earlier in the same batch, which no index has yet. */
 function createBatchMemory(): { add(entry: CheckedEntry): void; breaks(precondition: Precondition): boolean } {
-  const entriesByKey = new Map<string, CheckedEntry[]>();
-  const endedTargets = new Set<string>();
+  const entriesByKey = new Map<number, CheckedEntry[]>();
+  const endedTargets = new Set<number>();
 
   return {
     add(entry) {
-      for (const key of indexKeysOf(entry.lookUpKeys)) entriesByKey.getOrInsert(toText(key), []).push(entry);
+      for (const key of indexKeysOf(entry.lookUpKeys)) entriesByKey.getOrInsert(toNumber(key), []).push(entry);
       const target = targetByIssuerKeyOf(entry.lookUpKeys);
-      if (target !== undefined) endedTargets.add(toText(target));
+      if (target !== undefined) endedTargets.add(toNumber(target));
     },
     breaks({ unusedKeys, unendedEntries, issuer, request }) {
       const hasEnded = (leafHash: Uint8Array): boolean =>
-        endedTargets.size > 0 && endedTargets.has(toText(targetByIssuerKey(leafHash, issuer)));
+        endedTargets.size > 0 && endedTargets.has(toNumber(targetByIssuerKey(leafHash, issuer)));
       // One request may have several pages of a record, and the same content several times.
       const conflicts = (other: CheckedEntry): boolean =>
         other.precondition?.request !== request || hasEnded(other.leafHash);
-      return unendedEntries.some(hasEnded) || unusedKeys.some((key) => entriesByKey.get(toText(key))?.some(conflicts));
+      return (
+        unendedEntries.some(hasEnded) || unusedKeys.some((key) => entriesByKey.get(toNumber(key))?.some(conflicts))
+      );
     },
   };
 }
 
-function toText(key: Uint8Array): string {
-  return String.fromCharCode(...key);
+/** Hashes a key to 45 bits, which a map looks up faster than a text. A collision only causes a second check. */
+function toNumber(key: Uint8Array): number {
+  let hash = 0;
+  for (const byte of key) hash = (hash * 251 + byte) % 2 ** 45;
+  return hash;
 }

@@ -59,8 +59,15 @@ async function checkEndsOnce(statement: Statement, check: Check): Promise<void> 
   const same = endings.findLast(
     (ending) => ending.relation?.kind === relation.kind && ending.hash === encodeHex(digest),
   );
-  if (same !== undefined)
-    throw new AttestryError("CONFLICT_EXISTS", `The file was already ${describeEnding(same)}. Nothing is left to do.`);
+  if (same === undefined || (relation.kind === "revokes" && !(await isOwnEntry(relation.target, statement, check))))
+    return;
+  throw new AttestryError("CONFLICT_EXISTS", `The file was already ${describeEnding(same)}. Nothing is left to do.`);
+}
+
+/** A revoker whom only a trust file names changes no status in the log, so its repeated request revokes each copy again. */
+async function isOwnEntry(leafHash: Uint8Array, { issuer, digest }: Statement, { history }: Check): Promise<boolean> {
+  for await (const entry of history.listByDigest(issuer, digest)) if (equalBytes(entry.leafHash, leafHash)) return true;
+  return false;
 }
 
 /**
