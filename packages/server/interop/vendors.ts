@@ -43,9 +43,10 @@ export async function checkVendors(report: Report, python: Toolset, cwd: string)
 
   /** Has a program notarize a new file. Returns what it printed, and the summary of the offline verdict on its proof. */
   async function use(argv: readonly string[], ...more: string[]): Promise<string> {
-    const file = `permit ${randomBytes(4).toString("hex")}.txt`;
+    const number = randomBytes(4).toString("hex");
+    const file = `permit ${number}.txt`;
     writeFileSync(join(cwd, file), randomBytes(100));
-    const said = printed(await inFolder([...argv, file, "2026-17", ...more])).replaceAll("\n", ", ");
+    const said = printed(await inFolder([...argv, file, number, ...more])).replaceAll("\n", ", ");
     const { summary } = JSON.parse(await command("verify", file, "--offline", "--trust", "trust.json", "--json"));
     assert.match(summary, /^Signed by (the notary for "Permit|"Court) system"/);
     return `${said}; offline: ${summary}`;

@@ -122,7 +122,7 @@ describe("asking the notary", () => {
     assert.deepEqual([before.values[0].verdict, laterOf(before).status], ["verified", "pass"]);
     await court.enter("judgment", { relation: about(deed, "revokes", "judgment 26-1") });
     for (let at = 0; at < 16; at++)
-      await mallory.enter("spam", { relation: about(deed, "supersedes", `spam ${at}`), subject: `spam ${at}` });
+      await mallory.enter("spam", { relation: about(deed, "revokes", `spam ${at}`), subject: `spam ${at}` });
     const { code, values } = await verify(notary.url);
     assert.deepEqual([code, values[0].verdict, values[0].later[0].reason], [1, "revoked", "judgment 26-1"]);
     // If a proxy blocks that question, the check is unknown, not passed.

@@ -151,7 +151,7 @@ test("each trusted revoker's statements are requested by name; if that fails, th
   const trust = { pins: [], file: JSON.stringify({ logs, revokers: [court.name] }) };
   await register(server, { issuer: court, claims: { relation: relationTo(record, "revokes", "judgment 26-1") } });
   for (let at = 0; at < 16; at++)
-    await register(server, { issuer: other, claims: { relation: relationTo(record, "supersedes", "spam") } });
+    await register(server, { issuer: other, claims: { relation: relationTo(record, "revokes", "spam") } });
   const asked = question(server, { hash, proof: record.proof.buffer, trust });
   const { outcome, report } = await verifyInput(asked);
   assert.deepEqual([outcome, report?.later[0]?.reason], ["revoked", "judgment 26-1"]);

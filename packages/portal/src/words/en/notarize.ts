@@ -83,7 +83,7 @@ export const words = {
     },
     questions: {
       POLICY_NUMBER_TAKEN: {
-        text: "Not registered yet: you already have another file under this record number. If this is a corrected version, find that file with Search and replace it there.",
+        text: "Not registered yet: you already have another file under this record number. If this is a corrected version, open that file from “Find a record”, and replace it there.",
         overrule: "Add as another page",
       },
       POLICY_WITHDRAWN: {
