@@ -109,8 +109,9 @@ export function openWebhookFixture(
       answer: () => 200,
       register: (length = 1) => register(Array.from({ length }, () => issuer.statement({ issuer: name }))),
       async end(index, kind) {
-        const relation = { kind, target: (await notary.entry(index)).leafHash, reason: "error" };
-        await register([issuer.statement({ issuer: name, relation })]);
+        const { leafHash, statement } = await notary.entry(index);
+        const relation = { kind, target: leafHash, reason: "error" };
+        await register([issuer.statement({ issuer: name, subject: statement.subject, relation })]);
       },
       async received(count) {
         await eventually(`${count} events have arrived`, () => program.events.length >= count);

@@ -24,7 +24,9 @@ async function storeProof(vault: TestVault, of: string, content: Uint8Array, rec
     size: content.length,
   });
   await vault.appendToUpload(id, 0, [content]);
-  return vault.commitUpload(id, await vault.statementOf(content, `${of}.proof`), access);
+  const claims = { digest: sha256(content), subject: `${of}.proof`, contentType: "application/cose" };
+  const issuedAt = Math.floor(vault.clock.now / 1000);
+  return vault.commitUpload(id, await vault.clerk.statement({ ...claims, issuedAt }), access);
 }
 
 async function storeSignedBefore(vault: TestVault, days: number, content: Uint8Array, subject: string) {

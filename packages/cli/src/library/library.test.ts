@@ -77,7 +77,7 @@ test("a file is notarized once, and its verdict changes when it is superseded or
   writeFileSync(deed, "another price");
   assert.equal((await verifyFile(deed, user)).verdict, "altered");
   await assert.rejects(notarize(deed, options), { code: "VERIFY_DIGEST" });
-  assert.equal((await notarize(deed, { ...options, force: true })).status, "notarized");
+  assert.equal((await notarize(deed, { ...options, force: true, addPage: true })).status, "notarized");
 });
 
 test("verifyFile takes a proof in base64, as the HTTP API returns it", async () => {

@@ -300,7 +300,7 @@ async function fillLog(server: TestServer, issuedAt: number) {
   const { outcomes } = await server.notary.register(await Promise.all(statements));
   const entries = outcomes.map((one) => ("error" in one ? assert.fail(String(one.error)) : one));
   const relation = { kind: "revokes", target: entries[1]?.leafHash as Uint8Array, reason: "a mistake" } as const;
-  await server.notary.register([await server.issuer.statement({ issuedAt, relation })]);
+  await server.notary.register([await server.issuer.statement({ subject: "record 17", issuedAt, relation })]);
   const files = claims.map(({ digest }, at) => ({ digest, index: entries[at]?.index as number }));
   return { files, root: root.der };
 }

@@ -152,6 +152,8 @@ test("live recordings may have equal bytes, but no recording revives a file", as
   assert.equal(await attempt(live(permit, "110000")), "POLICY_WITHDRAWN");
   assert.equal(await attempt(live(steady, "110000")), "new");
   assert.equal(await attempt(live(randomDigest(), "110000")), "new", "a recording has many entries under one subject");
+  const storedProof = { subject: "unit-12/file-0123456789abcdef.mp4.proof", contentType: "application/cose" };
+  assert.deepEqual([await attempt(storedProof), await attempt(storedProof)], ["new", "new"], "a file that has grown");
 });
 
 test("after a restore, lost statements return in any order, but do not undo what was decided since", async (t) => {

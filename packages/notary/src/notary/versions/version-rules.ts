@@ -131,10 +131,11 @@ async function checkNumberIsFree(statement: Statement, check: Check): Promise<vo
   check.assumptions.unusedKeys.push(subjectIndexKeyOf(subject, issuer));
 }
 
-/** Recordings, redacted copies and manifests share their subjects with other content by design. */
+/** Recordings, their stored proofs, redacted copies and manifests share their subjects with other content by design. */
 function isNumberedFile(statement: Statement): boolean {
   const { subject, recording, redaction, contentType, original } = statement;
   if (recording !== undefined || redaction !== undefined || contentType === manifestContentType) return false;
+  if (contentType === "application/cose" && subject.endsWith(".proof")) return false;
   return recordNumberOf(statement) !== undefined && subject !== (original && printedNumberOf(original));
 }
 
