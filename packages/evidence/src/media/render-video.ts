@@ -6,7 +6,7 @@ import { AttestryError, type Recipe, type RecipeBox, type RecordingSpan } from "
 import type { RedactionOptions, ReplacementRequest } from "@attestry/core/frames";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { withheldSpansOf } from "@attestry/core/internal/released-time";
-import { clipFrames, runEndOf } from "@attestry/core/internal/rendering";
+import { clipFrames, findTimestampJumps, runEndOf } from "@attestry/core/internal/rendering";
 import { checkRangesRecorded } from "./check-ranges.ts";
 import { createDamagedMediaError } from "./ffmpeg.ts";
 import {
@@ -79,10 +79,13 @@ export async function renderVideo(job: RenderJob, video: FramedVideo): Promise<R
 function recordedSpansOf(recipe: Recipe, video: FramedVideo, kind: "picture" | "sound" | undefined): RecordingSpan[] {
   const isOfKind = (channel: number): boolean =>
     kind === undefined || (kindOf(video, channel) === kind && isChanged(recipe, channel));
-  return (recipe.channels ?? [])
+  const runs = (recipe.channels ?? [])
     .filter(isOfKind)
-    .flatMap((channel) => video.signedFrames.runs[channel - 1] ?? [])
-    .map((run) => ({ from: run.from / 1000, to: runEndOf(run) / 1000 }))
+    .flatMap((channel) => video.signedFrames.runs[channel - 1] ?? []);
+  // A time inside a jump of the clock is refused later, with its own explanation.
+  const jumps = video.format === "mpegts" ? findTimestampJumps(video.signedFrames) : [];
+  return [...runs.map((run) => ({ from: run.from, to: runEndOf(run) })), ...jumps]
+    .map(({ from, to }) => ({ from: from / 1000, to: to / 1000 }))
     .sort((a, b) => a.from - b.from);
 }
 
