@@ -33,7 +33,7 @@ test("a recorded or copied paper", async (t) => {
     (await office.record(file, "deed", "WREN", "LARK", more)).number;
 
   async function register(statement: Uint8Array) {
-    const [outcome] = (await server.notary.register([statement], { isSignedHere: true })).outcomes;
+    const [outcome] = (await server.notary.register([statement], { isSignedHere: true, addPage: true })).outcomes;
     assert.ok(outcome !== undefined && "index" in outcome);
     return server.notary.proofFile(outcome.index);
   }

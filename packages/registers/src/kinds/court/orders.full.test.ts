@@ -164,7 +164,7 @@ test("a court's orders", async (t) => {
       const notarize = async (file: Uint8Array): Promise<Uint8Array> => {
         const claims = { subject: "order", digest: sha256(file), issuedAt: Math.floor(clock.time / 1000) };
         const [outcome] = (
-          await server.notary.register([await server.issuer.statement(claims)], { isSignedHere: true })
+          await server.notary.register([await server.issuer.statement(claims)], { isSignedHere: true, addPage: true })
         ).outcomes;
         assert.ok(outcome !== undefined && "index" in outcome);
         return server.notary.proofFile(outcome.index);
