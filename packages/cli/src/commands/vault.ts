@@ -2,7 +2,7 @@
 import { AttestryError } from "@attestry/core";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
-import { addExamplesHelp, addNotesHelp } from "../help.ts";
+import { addExamplesHelp, addExitCodesHelp, addNotesHelp } from "../help.ts";
 import { addClientOptions } from "../settings/administrator-token.ts";
 import { rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import type { Output } from "../terminal/output.ts";
@@ -69,7 +69,8 @@ function configureReading(command: Command): void {
       .command("get")
       .description(
         "Exports a record to a file; recorded as an export. The file is saved only if it has the hash that you named. " +
-          "For an id, that hash comes from the custody record, which is checked against the log.",
+          "For an id, that hash comes from the custody record, which is checked against the log. " +
+          "A file that is no longer in force is saved too, and the command says so.",
       ),
   );
   getCommand
@@ -79,6 +80,10 @@ function configureReading(command: Command): void {
   addExamplesHelp(getCommand, {
     'attestry vault get video.mp4.proof --out copy.mp4 --purpose "request 88"': "exports a copy, and checks its hash",
   });
+  addExitCodesHelp(
+    getCommand,
+    "0 saved and in force · 1 not genuine, revoked or replaced · 2 wrong usage or refused · 3 could not be checked",
+  );
   setAction<VaultOptions>(getCommand, ({ output }, options, ref) => exportRecord(options, ref as string, output));
   const classesCommand = addCommonOptions(
     command.command("classes").description("Lists record classes and their retention."),

@@ -15,7 +15,10 @@ import { checkFormat, checkText, parseWholeNumber, serverUrl } from "../settings
 import { resolveObjectRef } from "../settings/object-ref.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { createProgress, formatNumber } from "../terminal/progress.ts";
+import { exitCodeOf } from "../verify/judge-exhibit.ts";
+import { formatVerdictLines } from "../verify/report-text.ts";
 import { checkObjectHash } from "./check-object-hash.ts";
+import { judgeObject } from "./judge-object.ts";
 import { connectVault, type VaultOptions } from "./vault-options.ts";
 
 /** A change of one object, such as a hold or an erasure. */
@@ -116,13 +119,24 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   } finally {
     progress.finish();
   }
+
   const { size } = statSync(out);
-  output.printJson({ ...object, size, file: out });
-  output.line(`${output.style("green", "✓")} ${sanitize(out)}, ${formatSize(size)}, SHA-256 ${object.hash}`);
+  const report = await judgeObject(object, options).catch((error: unknown) => {
+    output.note(`${sanitize(out)} is saved, but whether it is in force could not be checked.`);
+    throw error;
+  });
+  const { verdict, standing, isReliable } = report;
+  output.printJson({ ...object, size, file: out, verdict, standing, isReliable });
+
+  const savedText = `${sanitize(out)}, ${formatSize(size)}, SHA-256 ${object.hash}`;
+  output.line(isReliable ? `${output.style("green", "✓")} ${savedText}` : `Saved ${savedText}`);
+  if (!isReliable)
+    for (const line of formatVerdictLines(out, report, output, { level: "brief", question: "reliable" }))
+      output.line(line);
   if (object.hasRedactedCopy) output.note("This is an unredacted original. A redacted copy was made of it.");
   if (object.newerCopy)
     output.note(`There is a newer redacted copy of the same original: ${sanitize(object.newerCopy)}`);
-  return 0;
+  return exitCodeOf(report, "reliable");
 }
 
 /**
