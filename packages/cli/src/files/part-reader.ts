@@ -2,14 +2,18 @@
  * Reads a file once, in parts from any offset, and hashes it meanwhile. The next part is read while one is being sent.
  */
 import { createHash } from "node:crypto";
-import { constants } from "node:fs";
-import { type FileHandle, open } from "node:fs/promises";
+import { closeSync, constants, fstatSync, openSync, read, readSync } from "node:fs";
+import { promisify } from "node:util";
 import { readFileState } from "@attestry/files/internal/state";
 import { createErrnoError, fileChangedCode, notAFileCode } from "../file-error-codes.ts";
 import { checkUnchanged } from "./read-and-hash.ts";
 
 /** The length of a part, in bytes. */
 const partLength: number = 8 * 1024 * 1024;
+
+/** Reading this much takes less time than handing the read to another thread. */
+const maxSyncReadBytes = 256 * 1024;
+const readAsync = promisify(read);
 
 export interface PartReader {
   readonly size: number;
@@ -32,16 +36,17 @@ export interface PartReader {
  * @param onBytes called with the number of newly hashed bytes
  * @throws the system's error, or one of code NOT_A_FILE
  */
-export async function openPartReader(path: string, onBytes: (count: number) => void): Promise<PartReader> {
-  const file = await open(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
-  const initialState = readFileState(file.fd);
+export function openPartReader(path: string, onBytes: (count: number) => void): PartReader {
+  const file = openSync(path, constants.O_RDONLY | (constants.O_NONBLOCK ?? 0));
+  const initialState = readFileState(file);
   if (!initialState.isFile) {
-    await file.close();
+    closeSync(file);
     throw createErrnoError(notAFileCode);
   }
   const { size, times, stamp } = initialState;
-  const { mtimeNs } = await file.stat({ bigint: true });
+  const { mtimeNs } = fstatSync(file, { bigint: true });
   const hash = createHash("sha256");
+  const runningReads = new Set<Promise<unknown>>();
   let hashedBytes = 0;
   let digest: Uint8Array | undefined;
   let buffers = [Buffer.alloc(0), Buffer.alloc(0)];
@@ -53,11 +58,12 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
     const buffer = older.length >= length ? older : Buffer.allocUnsafeSlow(length);
     buffers = [newer, buffer];
     const bytes = readFully(file, buffer.subarray(0, length), offset);
-    bytes.catch(() => {}); // harmless: awaited elsewhere; avoids an unhandled rejection if this part is never requested
+    runningReads.add(bytes);
+    bytes.finally(() => runningReads.delete(bytes)).catch(() => {}); // harmless: awaited elsewhere; this part may never be requested
     return bytes;
   }
 
-  async function read(offset: number): Promise<Uint8Array> {
+  async function readAndHash(offset: number): Promise<Uint8Array> {
     const bytes = await (prefetch?.offset === offset ? prefetch.bytes : startRead(offset));
     const end = offset + bytes.length;
     prefetch = end < size ? { offset: end, bytes: startRead(end) } : undefined;
@@ -70,7 +76,7 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
   }
 
   async function hashUpTo(offset: number): Promise<void> {
-    while (hashedBytes < offset) await read(hashedBytes);
+    while (hashedBytes < offset) await readAndHash(hashedBytes);
   }
 
   return {
@@ -79,7 +85,7 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
     modifiedAt: times && new Date(Number(mtimeNs) / 1e6),
     async readPart(offset): Promise<Uint8Array> {
       await hashUpTo(offset);
-      return read(offset);
+      return readAndHash(offset);
     },
     resetBuffers(): void {
       buffers = [Buffer.alloc(0), Buffer.alloc(0)];
@@ -92,15 +98,19 @@ export async function openPartReader(path: string, onBytes: (count: number) => v
       return digest;
     },
     async close(): Promise<void> {
-      await prefetch?.bytes.catch(() => {}); // harmless: awaited elsewhere
-      await file.close();
+      await Promise.allSettled(runningReads); // harmless: awaited elsewhere; the descriptor's number may be used again
+      closeSync(file);
     },
   };
 }
 
-async function readFully(file: FileHandle, buffer: Uint8Array, offset: number): Promise<Uint8Array> {
+async function readFully(file: number, buffer: Uint8Array, offset: number): Promise<Uint8Array> {
   for (let filledBytes = 0; filledBytes < buffer.length;) {
-    const { bytesRead } = await file.read(buffer, filledBytes, buffer.length - filledBytes, offset + filledBytes);
+    const range = { offset: filledBytes, length: buffer.length - filledBytes, position: offset + filledBytes };
+    const bytesRead =
+      range.length <= maxSyncReadBytes
+        ? readSync(file, buffer, range)
+        : (await readAsync(file, { buffer, ...range })).bytesRead;
     if (bytesRead === 0) throw createErrnoError(fileChangedCode); // the file was truncated
     filledBytes += bytesRead;
   }

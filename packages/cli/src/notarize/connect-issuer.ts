@@ -13,7 +13,7 @@ import { checkFormat, checkText } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
 import type { Identity } from "../settings/identity.ts";
 import { listLogOrigins } from "./proof-status.ts";
-import type { VaultConnection } from "./store-files.ts";
+import type { VaultConnection } from "./store-run.ts";
 
 /** The user's claims about the files. */
 interface FileClaims {

@@ -1,6 +1,7 @@
 /** What became of a file in a run of `notarize` or `watch`. */
 import { existsSync } from "node:fs";
 import type { AttestryError } from "@attestry/core";
+import { hasCode } from "@attestry/core/internal/fallback";
 import { asAttestryError } from "../file-errors.ts";
 import type { FoundFile } from "../files/walk-files.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
@@ -54,6 +55,9 @@ export function withNotes(outcome: FileOutcome, notes: RegistrationNotes): FileO
     ...(stillInForce?.length && { stillInForce }),
   };
 }
+
+/** Whether the content was refused because it was withdrawn or erased. */
+export const isBarred: (error: unknown) => boolean = hasCode("POLICY_ERASED", "POLICY_WITHDRAWN");
 
 export function toFailedOutcome(error: AttestryError, digest: Uint8Array | undefined): FileOutcome {
   if (digest !== undefined && error.code === "POLICY_WITHDRAWN") return { status: "withdrawn", digest, error };

@@ -37,6 +37,8 @@ export interface NotarizeEvents {
   /** Called before a signed file is registered. If it throws, the file fails with that error. */
   onSigned?(file: FoundFile): void;
   onOutcome(file: FoundFile, outcome: FileOutcome): void;
+  /** Called each time that a file has to wait for the server before it is tried again. */
+  readonly onWaiting?: (error: AttestryError) => void;
 }
 
 type ReportOutcome = NotarizeEvents["onOutcome"];

@@ -106,7 +106,7 @@ function sendFirstPages<Options extends NotarizeFilesOptions>(
   }
 
   return run(listFirstPages(), options, {
-    onBytes: events.onBytes,
+    ...events,
     onOutcome(file, outcome) {
       const pages = pagesBySentFile.get(file);
       if ("digest" in outcome) pages?.hashes.push(encodeHex(outcome.digest));

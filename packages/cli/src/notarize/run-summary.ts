@@ -78,12 +78,19 @@ export function createRunSummary(
       report(outcome.status, output.note, formatLine);
     } else report(outcome.status, output.line, formatLine);
   };
+  let waitingReason: string | undefined;
+  const onWaiting = ({ message }: AttestryError): void => {
+    if (message === waitingReason) return;
+    waitingReason = message;
+    progress.clear();
+    output.note(`! Trying again for about a minute. ${sanitize(message)}`);
+  };
   return {
     walkEvents: {
       onProblem: (path, error) => onOutcome({ path, relativePath: path }, { status: "failed", error }),
       onSkipped: (path, reason) => report("skipped", output.note, () => `  ${sanitize(path)} is skipped: ${reason}`),
     },
-    fileEvents: { onBytes: progress.addBytes, onOutcome },
+    fileEvents: { onBytes: progress.addBytes, onOutcome, onWaiting },
     finish(stopError) {
       for (const message of deferredMessages) output.note(`${output.style("red", "✗")} ${sanitize(message)}`);
       for (const warning of warnings) output.note(`! ${sanitize(warning)}`);

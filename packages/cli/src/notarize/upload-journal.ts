@@ -7,7 +7,8 @@ import { createHash } from "node:crypto";
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join, resolve } from "node:path";
 import { encodeUtf8 } from "@attestry/core";
-import { looseObject, textMatching, tryParseJson, v } from "@attestry/core/internal/schema";
+import { looseObject, type Schema, textMatching, tryParseJson, v } from "@attestry/core/internal/schema";
+import { withFileErrors } from "../file-errors.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { isListedAsErased, uploadIdPattern } from "./erased-uploads.ts";
 
@@ -33,8 +34,15 @@ export interface UploadJournal {
   find(path: string): JournalEntry | undefined;
   /** All entries, also those that were made when the notary had another address. */
   listAll(): readonly JournalEntry[];
-  /** Durable when it returns. @throws UNAVAILABLE_STORAGE, USAGE_FILE */
-  save(entry: JournalEntry): void;
+  /** By default, it is durable when it returns. @throws UNAVAILABLE_STORAGE, USAGE_FILE */
+  save(entry: JournalEntry, options?: { readonly durable: boolean }): void;
+  /** The statement of the file's entry, or the one from `saveStatement`. */
+  findStatement(path: string): string | undefined;
+  /**
+   * Replaces the entry of a file that is sent without an upload. A power cut may lose the statement. The file then gets a
+   * second entry in the log, but no second object.
+   */
+  saveStatement(path: string, statement: string): void;
   remove(path: string): void;
 }
 
@@ -43,20 +51,26 @@ export function createUploadJournal(dataFolder: string, server: string): UploadJ
     const name = createHash("sha256").update(`${server}\n${path}`).digest("hex").slice(0, 32);
     return join(dataFolder, "uploads", `${name}.json`);
   };
+  const write = (path: string, value: object, durable: boolean): void => {
+    const file = entryFile(path);
+    if (!durable) withFileErrors(file, "written", () => rmSync(file, { force: true })); // ext4 writes a file to the disk at once if it replaces another
+    writeFileAtomic(file, encodeUtf8(`${JSON.stringify(value)}\n`), { durable, mode: 0o600 });
+  };
   return {
     find(path): JournalEntry | undefined {
-      const entry = readEntry(entryFile(resolve(path)));
+      const entry = readEntry(entryFile(resolve(path)), entrySchema);
       if (entry?.server !== server || entry.path !== resolve(path)) return undefined;
       return isListedAsErased(dataFolder, entry.id) ? { ...entry, isErased: true } : entry;
     },
     listAll(): readonly JournalEntry[] {
       const folder = join(dataFolder, "uploads");
-      return existsSync(folder) ? readdirSync(folder).flatMap((name) => readEntry(join(folder, name)) ?? []) : [];
+      return existsSync(folder)
+        ? readdirSync(folder).flatMap((name) => readEntry(join(folder, name), entrySchema) ?? [])
+        : [];
     },
-    save(entry): void {
-      const text = encodeUtf8(`${JSON.stringify(entry)}\n`);
-      writeFileAtomic(entryFile(entry.path), text, { durable: true, mode: 0o600 });
-    },
+    save: (entry, { durable } = { durable: true }) => write(entry.path, entry, durable),
+    findStatement: (path) => readEntry(entryFile(resolve(path)), statementSchema)?.statement,
+    saveStatement: (path, statement) => write(resolve(path), { statement }, false),
     remove: (path) => rmSync(entryFile(resolve(path)), { force: true }),
   };
 }
@@ -72,10 +86,12 @@ const entrySchema = looseObject({
   isErased: v.exactOptional(v.boolean()),
 });
 
+const statementSchema = looseObject({ statement: v.string() });
+
 /** Returns undefined if the entry is missing or cannot be read. The file is then uploaded again. */
-function readEntry(file: string): JournalEntry | undefined {
+function readEntry<T>(file: string, schema: Schema<T>): T | undefined {
   try {
-    return tryParseJson(readFileSync(file), entrySchema);
+    return existsSync(file) ? tryParseJson(readFileSync(file), schema) : undefined;
   } catch {
     return undefined; // harmless: cache
   }

@@ -25,6 +25,7 @@ export type { RuleChange } from "./rules/describe-rule-changes.ts";
 export type { ParsedProposal } from "./rules/parse-proposal.ts";
 export {
   createVaultClient,
+  type FileBatch,
   type NewUpload,
   type ObjectQuery,
   type UploadState,
