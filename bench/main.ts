@@ -27,6 +27,7 @@ const benchmarks: BenchParts = {
   verify: async () => (await import("./verify.ts")).benchVerify,
   portal: async () => (await import("./portal.ts")).benchPortal,
   vault: async () => (await import("./vault.ts")).benchVault,
+  "small-files": async () => (await import("./small-files.ts")).benchSmallFiles,
   cases: async () => (await import("./office-size.ts")).benchCases,
   video: async () => (await import("./video.ts")).benchVideo,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,

@@ -3,6 +3,7 @@ import { type ChildProcess, execFileSync, spawn } from "node:child_process";
 import { createPrivateKey, createPublicKey, sign } from "node:crypto";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import { setTimeout as sleep } from "node:timers/promises";
 import {
   defaultSubject,
   keyThumbprint,
@@ -120,4 +121,22 @@ export function processorSeconds(pid: number): number {
 
 export function childPidsOf(pid: number): number[] {
   return (readFileSync(`/proc/${pid}/task/${pid}/children`, "utf8").match(/\d+/g) ?? []).map(Number);
+}
+
+/** A process's own seconds include those of its ended children, but not those of its running ones. */
+export const treeSeconds = (pid: number): number =>
+  childPidsOf(pid).reduce((sum, child) => sum + treeSeconds(child), processorSeconds(pid));
+
+/** Longer than the notary waits before it saves its map. */
+const idleMs = 6000;
+const maxIdleRounds = 50;
+
+/** Waits for the work that a task leaves behind, such as indexing, so that it counts for that task and not the next. */
+export async function waitUntilIdle(pid: number): Promise<void> {
+  for (let round = 0; round < maxIdleRounds; round++) {
+    const before = treeSeconds(pid);
+    await sleep(idleMs);
+    if (treeSeconds(pid) - before <= 0.15) return;
+  }
+  throw new Error("the notary does not become idle");
 }

@@ -9,23 +9,21 @@
  * read again, and inside the message that is stored.
  */
 import assert from "node:assert/strict";
-import { execFileSync, spawnSync } from "node:child_process";
 import { hash, randomBytes } from "node:crypto";
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { setTimeout } from "node:timers/promises";
 import { createFeedClient, type FeedCounts } from "@attestry/core/client";
 import { type Bench, type Figure, formatFigure, measureTime } from "../../../bench/figure.ts";
-import { childPidsOf, peakMegabytes, processorSeconds, startNotary } from "../../../bench/notary-process.ts";
+import { peakMegabytes, startNotary, treeSeconds, waitUntilIdle } from "../../../bench/notary-process.ts";
+import { measureRestic } from "../../../bench/restic.ts";
 import { browardExport, browardMapping, writeExport } from "../test-kit/server/feeds.ts";
 
 const register = "instruments";
 const pageCount = 4;
 const pageBytes = 65_000;
 const changeCount = 100;
-/** Longer than the notary waits before it saves its map. */
-const idleMs = 6000;
-const maxIdleRounds = 50;
+const pollMs = 6000;
 
 const listNumbers = (count: number): string[] => Array.from({ length: count }, (_, index) => String(1e8 + index));
 
@@ -48,22 +46,6 @@ async function startOffice(data: string, root: string) {
 
 type Office = Awaited<ReturnType<typeof startOffice>>;
 
-/** A process's own seconds include those of its ended children, but not those of its running ones. */
-const treeSeconds = (pid: number): number =>
-  childPidsOf(pid).reduce((sum, child) => sum + treeSeconds(child), processorSeconds(pid));
-
-/**
- * Waits for the work that a night leaves behind, such as indexing, so that it counts for that night and not the next.
- */
-async function waitUntilIdle(pid: number): Promise<void> {
-  for (let round = 0; round < maxIdleRounds; round++) {
-    const before = treeSeconds(pid);
-    await setTimeout(idleMs);
-    if (treeSeconds(pid) - before <= 0.15) return;
-  }
-  throw new Error("the notary does not become idle");
-}
-
 /** Has the notary take what is in the folder now. Returns its processor seconds. */
 async function measureNight(office: Office, expected: Partial<FeedCounts>): Promise<number> {
   const feeds = createFeedClient(office);
@@ -73,27 +55,11 @@ async function measureNight(office: Office, expected: Partial<FeedCounts>): Prom
   let state = await feeds.takeNow(register);
   while (state.lastNight?.id === earlierId || state.lastNight?.state === "running") {
     assert.equal(state.waiting, undefined);
-    state = await setTimeout(idleMs).then(() => feeds.get(register));
+    state = await setTimeout(pollMs).then(() => feeds.get(register));
   }
   assert.partialDeepStrictEqual(state.lastNight?.counts, expected);
   await waitUntilIdle(office.pid);
   return treeSeconds(office.pid) - before;
-}
-
-/** The processor seconds of a first backup into a new repository, with restic's defaults. Undefined without restic. */
-function measureRestic(exportFolder: string, workFolder: string): number | undefined {
-  if (spawnSync("restic", ["version"]).error !== undefined) {
-    console.error("bench: the first night is compared with nothing, since restic is missing: apt-get install restic");
-    return undefined;
-  }
-  const env = { PATH: process.env["PATH"], RESTIC_PASSWORD: "bench" };
-  const options = ["--quiet", "--repo", join(workFolder, "repository"), "--cache-dir", join(workFolder, "cache")];
-  execFileSync("restic", [...options, "init"], { env });
-  const before = processorSeconds(process.pid);
-  execFileSync("restic", [...options, "backup", exportFolder], { env });
-  const seconds = processorSeconds(process.pid) - before;
-  rmSync(workFolder, { recursive: true });
-  return seconds;
 }
 
 async function measureHashing(folder: string): Promise<number> {
