@@ -9,7 +9,7 @@ import { testPdf } from "../../../../core/test-kit/pdf.ts";
 import { runs } from "../../../../core/test-kit/runs.ts";
 import { createLongScan } from "../../../test-kit/long-scan.ts";
 import { packBits, type TiffPicture, writeTiff } from "../../../test-kit/write-tiff.ts";
-import { countPages } from "./check-pages.ts";
+import { countPages } from "../copy/check-pages.ts";
 import { redrawPage, renderPagePng } from "./render-pages.ts";
 import { replacePages } from "./replace-pages.ts";
 import { convertTiffToPdf, isTiff } from "./tiff.ts";

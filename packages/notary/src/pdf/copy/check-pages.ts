@@ -1,10 +1,10 @@
 /** Checks that a PDF's pages are the document, and that none of them is damaged. */
 import { isAttestryError } from "@attestry/core";
 import { createPdfReader, isReference, type PdfReader, pagesOf } from "@attestry/core/internal/pdf";
-import { listOf, memberOf, readContent } from "../copy/source-pdf.ts";
 import { findPlaceholder } from "../pades/pdf/find-placeholder.ts";
-import { loadPage, saveDocument, withDocument } from "./pdfium.ts";
-import { createScanError } from "./scan-error.ts";
+import { loadPage, saveDocument, withDocument } from "../scan/pdfium.ts";
+import { createScanError } from "../scan/scan-error.ts";
+import { listOf, memberOf, readContent } from "./source-pdf.ts";
 
 /** Loads every page, and returns their number. @throws MALFORMED_REQUEST */
 export function countPages(pdf: Uint8Array): Promise<number> {
