@@ -1,106 +1,75 @@
 // The promises about files (docs/reference/promises.md), tried on random stories of a clerk's day.
 import assert from "node:assert/strict";
-import { createHash } from "node:crypto";
-import { copyFileSync, mkdirSync, readFileSync, renameSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
+import { copyFileSync, readFileSync, renameSync, rmSync } from "node:fs";
+import { basename, join } from "node:path";
 import { test } from "node:test";
-import { createNotaryClient, createVaultClient } from "@attestry/core/client";
+import { createNotaryClient } from "@attestry/core/client";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
+import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import {
   addVersion,
   createModel,
   listVersionsAt,
-  type Model,
   type ModelFile,
   noteProof,
   type Version,
   withdraw,
 } from "../../test-kit/files/model.ts";
+import { createKeySenders, createTokenSenders, digestOf, type Sender } from "../../test-kit/files/senders.ts";
+import { type Site, startSite } from "../../test-kit/files/site.ts";
 import {
-  createKeySigner,
-  createTokenSigner,
+  createCommandWay,
+  createLibraryWay,
   type NotarizeRequest,
   type Outcome,
   readProofBeside,
+  reason,
   runForOutcomes,
-  type Signer,
-} from "../../test-kit/files/signers.ts";
-import { runJson, startNotary, startSuite } from "../../test-kit/program.ts";
-import { notarize, verifyFile } from "../library/index.ts";
+  toFlags,
+  toRefusal,
+  type Way,
+} from "../../test-kit/files/ways.ts";
+import {
+  addFile,
+  chooseNumber,
+  type Issuer,
+  isOrdinary,
+  nameOf,
+  newPath,
+  notarizeFiles,
+  noteNotarized,
+  noteReplacement,
+  noteStored,
+  readNumber,
+  type World,
+} from "../../test-kit/files/world.ts";
+import { run } from "../../test-kit/program.ts";
+import { loadKey, notarize, revoke, verifyFile } from "../library/index.ts";
 
-const { suite, home, notary, notaryArgs } = await startSuite(["--no-ledger"]);
-const site = { home, notary };
-const addToken = async (name: string): Promise<string> =>
-  (await runJson(["token", "add", name, "--role", "issuer", ...notaryArgs], { home })).values[0].token;
-const [token, otherIssuerToken] = [await addToken("Permits"), await addToken("Licenses")];
+const listObjects = async ({ site }: World, { bytes }: Version) =>
+  (await site.openVault().find({ hash: digestOf(bytes) })).objects;
 
-const atServer = () => ({ server: site.notary.url, data: notary.data });
-const openVault = () =>
-  createVaultClient({ url: site.notary.url, token: readFileSync(join(notary.data, "admin.token"), "utf8").trim() });
-const listObjects = async ({ bytes }: Version) =>
-  (await openVault().find({ hash: createHash("sha256").update(bytes).digest() })).objects;
+const describe = (way: { name: string }, request: object, outcome?: Outcome) =>
+  `through ${[way.name, ...toFlags(request)].join(" ")}: ${outcome?.status ?? "sent"}`;
 
-interface World extends Model {
-  readonly signer: Signer;
-  readonly folder: string;
-  nameCount: number;
-  readonly checked: Set<string>;
-  lastRequest?: () => Promise<string | undefined>;
-}
+const notarizeFile = async (world: World, way: Way, file: ModelFile, request: NotarizeRequest) =>
+  (await notarizeFiles(world, [file], request, () => way.notarize([file.path], request))).get(file.path);
 
-const newPath = (world: World, folder = world.folder) => join(folder, `file-${++world.nameCount}.pdf`);
-const nameOf = ({ path, version }: ModelFile) => `${basename(path)} (${version.name})`;
-const describe = (request: object, outcome?: Outcome) =>
-  `${Object.entries(request).flatMap(([name, value]) => (value ? ` --${name}` : []))}: ${outcome?.status ?? ""}`;
-
-function addFile(world: World, path: string, version: Version, proofOf?: Version): ModelFile {
-  mkdirSync(dirname(path), { recursive: true });
-  writeFileSync(path, version.bytes);
-  world.files.set(path, { path, version, proofOf });
-  return world.files.get(path) as ModelFile;
-}
-
-/** An event that needs a file. The event "repeat" can send the same request again. */
+/** An event that needs a file, and chooses its way in and its server. The event "repeat" can send it again. */
 const defineRequest = <Choices>(
   weight: number,
   choices: Parameters<typeof defineEvent<World, Choices>>[1],
-  prepare: (world: World, file: ModelFile, choices: Choices) => World["lastRequest"],
+  prepare: (world: World, file: ModelFile, choices: Choices, way: Way) => World["lastRequest"],
 ) =>
-  defineEvent(weight, { ...choices, file: anyOne }, (world: World, chosen) => {
+  defineEvent(weight, { ...choices, file: anyOne, way: anyOne, server: anyOne }, (world: World, chosen) => {
     const file = pick(world.files.values(), chosen.file as number);
-    const request = file && prepare(world, file, chosen as Choices);
+    const way = pick(world.issuer.ways, chosen.way as number) as Way;
+    const request = file && prepare(world, file, chosen as Choices, way);
     if (file === undefined || request === undefined) return undefined;
+    world.site.chooseServer(chosen.server as number);
     world.lastRequest = async () => (world.files.get(file.path) === file ? request() : undefined);
     return request();
   });
-
-/** Updates the model after a request to notarize files, and checks that ordinary work was done. */
-function noteOutcomes(world: World, files: ModelFile[], outcomes: Map<string, Outcome>, request: NotarizeRequest) {
-  for (const file of files) {
-    const { version, proofOf } = file;
-    const { status, message, isStored } = outcomes.get(file.path) ?? { status: "already" };
-    const isBarred = version.state === "withdrawn" || (request.store && version.storage === "erased");
-    if (request.force || (proofOf === undefined && !isBarred))
-      assert.notEqual(status, "refused", `${nameOf(file)} was refused: ${message}`);
-    if (status === "refused") continue;
-
-    if (version.state === "unregistered" || request.force) version.number ??= request.subject;
-    const proof = readProofBeside(file.path);
-    if (status === "done" && (proofOf !== version || request.force)) noteProof(world, file, proof, !!request.force);
-    if (proofOf === undefined) assert.equal(file.proofOf, version, `${nameOf(file)} got no proof`);
-
-    if (!isStored) continue;
-    assert.ok(version.storage !== "erased" || request.force, `${nameOf(file)} was erased, but is reported as stored`);
-    version.storage = "stored";
-  }
-}
-
-/** Each story begins with a notarized file, since most events need one. */
-async function startWithProof(world: World, subject: string | undefined): Promise<void> {
-  const file = addFile(world, newPath(world), addVersion(world));
-  const request = { subject, store: world.signer.hasKey };
-  noteOutcomes(world, [file], await world.signer.notarize([file.path], request), request);
-}
 
 const fileEvents = [
   defineEvent(2, {}, (world: World) => `create ${nameOf(addFile(world, newPath(world), addVersion(world)))}`),
@@ -137,177 +106,301 @@ const fileEvents = [
   }),
 ];
 
+const requestChoices = { subject: oneIn(2), store: oneIn(2), revive: oneIn(6), addPage: oneIn(3) };
+
 const requests = [
-  defineRequest(6, { subject: oneIn(2), store: oneIn(2), force: oneIn(4) }, (world, file, choices) => async () => {
-    const { version } = file;
-    // Two records share each number, as the pages of one case do.
-    const newNumber = choices.subject ? `${world.id}-${world.versions.indexOf(version) >> 1}` : undefined;
-    const subject = version.state === "unregistered" ? newNumber : version.number;
-    const request = { subject, store: choices.store && world.signer.hasKey, force: choices.force };
-    const outcomes = await world.signer.notarize([file.path], request);
-    noteOutcomes(world, [file], outcomes, request);
-    return `notarize ${nameOf(file)}${describe(request, outcomes.get(file.path))}`;
+  defineRequest(6, { ...requestChoices, force: oneIn(3) }, (world, file, choices, way) => async () => {
+    const { store, force, revive } = choices;
+    const subject = chooseNumber(world, file.version, choices.subject);
+    const request = { subject, store, force, revive, addPage: choices.addPage && subject !== undefined };
+    return `notarize ${nameOf(file)} ${describe(way, request, await notarizeFile(world, way, file, request))}`;
   }),
 
-  defineRequest(8, { store: oneIn(2) }, (world, _file, choices) => async () => {
+  // A program or a device sends a version's content, and keeps the proof itself.
+  defineRequest(8, { ...requestChoices, version: anyOne, sender: anyOne }, (world, _file, choices) => {
+    const version = pick(world.versions, choices.version) as Version;
+    const sender = pick(world.issuer.senders, choices.sender) as Sender;
+    const subject = chooseNumber(world, version, choices.subject);
+    const options = { ...choices, subject, addPage: choices.addPage && subject !== undefined };
+    const request = Object.fromEntries(sender.options.map((name) => [name, options[name]]));
+
+    return async () => {
+      const { proof, ...outcome } = await sender.send(version.bytes, request);
+      if (isOrdinary(world, version, request))
+        assert.notEqual(outcome.status, "refused", `${version.name} was refused: ${outcome.message}`);
+      if (proof !== undefined) {
+        noteNotarized(world, version, proof, request);
+        noteStored(version, outcome, request);
+      }
+      return `send ${version.name} ${describe(sender, request, outcome)}`;
+    };
+  }),
+
+  defineRequest(8, { store: oneIn(2), force: oneIn(6) }, (world, _file, { store, force }, way) => async () => {
+    const request = { store, force };
+    const paths = way.isCommand ? [world.folder] : [...world.files.keys()];
+    await notarizeFiles(world, [...world.files.values()], request, () => way.notarize(paths, request));
+    return `notarize the folder ${describe(way, request)}`;
+  }),
+
+  defineRequest(3, { replaceChanged: oneIn(2) }, (world, _file, { replaceChanged }, way) => async () => {
+    if (!way.isCommand) return undefined;
     const files = [...world.files.values()];
-    const request = { store: choices.store && world.signer.hasKey };
-    const paths = world.signer.hasKey ? [world.folder] : [...world.files.keys()];
-    noteOutcomes(world, files, await world.signer.notarize(paths, request), request);
-    return `notarize the folder${describe(request)}`;
+    const changed = files.filter(({ version, proofOf }) => replaceChanged && (proofOf ?? version) !== version);
+    const numbers = changed.map(({ path }) => readNumber(world, readProofBeside(path)));
+    const watch = () =>
+      runForOutcomes(world.site, ["watch", world.folder, ...toFlags({ once: true, settle: "1", replaceChanged })]);
+
+    const others = files.filter((file) => !changed.includes(file));
+    const outcomes = await notarizeFiles(world, others, {}, watch);
+    for (const [position, file] of changed.entries()) {
+      assert.ok(outcomes.has(file.path), `the change of ${nameOf(file)} was not noticed`);
+      if (outcomes.get(file.path)?.status === "done") noteReplacement(world, file, file, numbers[position]);
+    }
+    return `watch the folder ${describe(way, { replaceChanged })}`;
   }),
 
-  defineRequest(2, {}, (world) => async () => {
-    if (!world.signer.hasKey) return undefined;
-    const outcomes = await runForOutcomes(site, ["watch", world.folder, "--once", "--settle", "1"]);
-    noteOutcomes(world, [...world.files.values()], outcomes, {});
-    return "watch the folder";
-  }),
-
-  defineRequest(3, { printAddress: oneIn(2) }, (world, file, { printAddress }) => async () => {
+  defineRequest(3, { printAddress: oneIn(2) }, (world, file, { printAddress }, way) => async () => {
     const { version } = file;
     if (version.state === "unregistered") return undefined;
     const out = newPath(world, `${world.folder}-sealed`);
-    const outcome = await world.signer.seal(file.path, out, { subject: version.number, printAddress });
+    const outcome = await way.seal(file.path, out, { subject: version.number, printAddress });
     if (version.state === "in force" && !version.hasReplacedItself)
       assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
     if (outcome.status === "done")
       version.copies.push({ bytes: readFileSync(out), isInForce: version.state === "in force" });
-    return `seal ${nameOf(file)}${describe({ printAddress }, outcome)}`;
+    return `seal ${nameOf(file)} ${describe(way, { printAddress }, outcome)}`;
   }),
 
-  defineRequest(6, { all: oneIn(3) }, (world, file, { all }) => async () => {
+  defineRequest(7, { all: oneIn(3) }, (world, file, { all }, way) => async () => {
     if (file.proofOf === undefined) return undefined;
-    const outcome = await world.signer.revoke(file.path, all ? "all" : undefined);
+    const outcome = await way.revoke(file.path, all ? "all" : undefined);
     const versions = new Set([...listVersionsAt(world, file), file.version]);
     if (all && file.proofOf === file.version)
       assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
     if (outcome.status === "done") versions.forEach(withdraw);
-    return `revoke ${nameOf(file)}${describe({ all }, outcome)}`;
+    return `revoke ${nameOf(file)} ${describe(way, { all }, outcome)}`;
   }),
 
-  // The clerk mistypes a new file's number, notarizes the file again, and revokes only the first entry.
-  defineEvent(2, {}, async (world: World) => {
+  // The clerk mistypes a new file's number, revokes that entry, and revives the file under the right number.
+  defineEvent(2, { way: anyOne }, async (world: World, choices) => {
+    const way = pick(world.issuer.ways, choices.way) as Way;
     const file = addFile(world, newPath(world), addVersion(world));
-    const { path, version } = file;
-    await world.signer.notarize([path], { subject: `${world.id}-mistyped` });
-    const proof = readProofBeside(path);
+    const prefix = `${world.id}-${world.versions.length}`;
+    await notarizeFile(world, way, file, { subject: `${prefix}-mistyped` });
+    assert.equal((await way.revoke(file.path, undefined)).status, "done");
+    withdraw(file.version);
 
-    const request = { subject: `${world.id}-${world.versions.length}-corrected`, force: true };
-    noteOutcomes(world, [file], await world.signer.notarize([path], request), request);
-    assert.equal((await world.signer.revoke(`${path}.proof.1`, "only")).status, "done");
-    version.copies.push({ bytes: version.bytes, proof, isInForce: false });
-    world.earlierVersions.set(path, new Set([version])); // the first proof stays there, even if the second is lost
-    return `correct the record number of ${nameOf(file)}`;
+    const outcome = await notarizeFile(world, way, file, { subject: `${prefix}-corrected`, revive: true });
+    assert.equal(outcome?.status, "done", outcome?.message);
+    return `correct the record number of ${nameOf(file)} through ${way.name}`;
   }),
 
   // The clerk corrects the file in place, or saves the correction under a new name and names the old file's proof.
-  defineRequest(7, { inPlace: oneIn(2), store: oneIn(4) }, (world, old, choices) => {
+  defineRequest(7, { inPlace: oneIn(2), store: oneIn(3) }, (world, old, choices, way) => {
     if (old.proofOf === undefined) return undefined;
     const file = choices.inPlace ? old : addFile(world, newPath(world), addVersion(world));
     return async () => {
       const { version } = file;
-      const replaced = listVersionsAt(world, old).filter((earlier) => earlier !== version);
       const target = old.proofOf;
       if (target === undefined || world.files.get(file.path) !== file) return undefined;
-      const request = { supersedes: `${old.path}.proof`, store: choices.store && world.signer.hasKey };
-      const outcome = (await world.signer.notarize([file.path], request)).get(file.path) as Outcome;
-      const description = `notarize ${nameOf(file)} in place of ${target.name}${describe(request, outcome)}`;
+      const number = readNumber(world, readProofBeside(old.path));
+      const request = { supersedes: `${old.path}.proof`, store: choices.store };
+      const outcome = (await way.notarize([file.path], request)).get(file.path) as Outcome;
 
-      const isOrdinary = version.state === "unregistered" && replaced.length === 1 && target.copies.length === 1;
-      if (isOrdinary && target.state === "in force" && !target.hasReplacedItself)
+      if (version.state === "unregistered" && listVersionsAt(world, old).length === 1 && hasOneEntry(target))
         assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
-      if (outcome.status === "refused") return description;
-
-      const successor = target === version ? version : (target.successor ?? version);
-      assert.ok(successor === version, `${target.name} has two successors: ${successor.name} and ${version.name}`);
-      // Declaring a file its own replacement may end its earlier proofs, or leave them.
-      if (target === version) Object.assign(version, { copies: [], hasReplacedItself: true });
-      if (target !== version) version.number = target.number ?? version.number;
-      for (const earlier of replaced) {
-        if (earlier.state === "in force") earlier.successor = version;
-        withdraw(earlier);
+      if (outcome.status !== "refused") {
+        noteReplacement(world, old, file, number);
+        noteStored(version, outcome, { ...request, subject: number });
       }
-      noteProof(world, file, readProofBeside(file.path), false);
-      if (outcome.isStored) {
-        assert.notEqual(version.storage, "erased", `${nameOf(file)} was erased, but is reported as stored`);
-        version.storage = "stored";
-      }
-      if (target.number === undefined || target === version) return description;
-      const { statement } = await verifyFile(file.path, atServer());
-      assert.equal(statement?.subject, target.number, `${version.name} lost the record number of ${target.name}`);
-      return description;
+      return `notarize ${nameOf(file)} in place of ${target.name} ${describe(way, { store: choices.store }, outcome)}`;
     };
   }),
 
-  defineRequest(4, {}, (_world, { version }) => async () => {
+  defineRequest(4, {}, (world, { version }) => async () => {
     if (version.storage !== "stored") return undefined;
-    for (const { id, state } of await listObjects(version)) {
+    for (const { id, state } of await listObjects(world, version)) {
       if (state === "erased") continue;
       const args = ["vault", "erase", id, "--order", "order 12", "--purpose", "expunged", "--yes"];
-      assert.equal((await runForOutcomes(site, args)).get("")?.status, "done");
+      assert.equal((await runForOutcomes(world.site, args)).get("")?.status, "done");
     }
     version.storage = "erased";
     return `erase ${version.name}`;
   }),
 ];
 
-const otherEvents = [
-  defineEvent(3, {}, async (world: World) => (await world.lastRequest?.())?.replace(/^/, "again, ")),
+const hasOneEntry = ({ state, copies, hasReplacedItself }: Version): boolean =>
+  state === "in force" && copies.length === 1 && !hasReplacedItself;
 
-  defineEvent(1, { version: anyOne }, async (world: World, choices) => {
-    const version = pick(world.versions, choices.version);
-    if (version?.state !== "withdrawn") return undefined;
-    const { proof } = await notarize(version.bytes, { ...atServer(), token: otherIssuerToken });
-    assert.equal((await verifyFile(version.bytes, { ...atServer(), proof })).standing.state, "in_force");
-    return `another issuer notarizes ${version.name}`;
+/** Starts each request at the next server, without waiting for the others. */
+const sendAtOnce = <Result>({ site }: World, sends: readonly (() => Promise<Result>)[]): Promise<Result[]> =>
+  Promise.all(
+    sends.map((send, position) => {
+      site.chooseServer(position);
+      return send();
+    }),
+  );
+
+const optionsOf = ({ site, issuer }: World) => ({ ...site.options(), ...issuer.credential });
+const toNothing = async (error: unknown): Promise<undefined> => void (await toRefusal(error));
+
+const simultaneousEvents = [
+  // Two clerks correct one document, and perhaps a third clerk revokes it.
+  defineEvent(3, { store: oneIn(2), revokes: oneIn(2) }, async (world: World, { store, revokes }) => {
+    const [target, ...rivals] = [addVersion(world), addVersion(world), addVersion(world)] as const;
+    const subject = `${world.id}-${world.versions.length}-contested`;
+    const { proof } = await notarize(target.bytes, { ...optionsOf(world), subject });
+    noteProof(target, proof, subject, false);
+
+    const replaceWith = ({ bytes }: Version) =>
+      notarize(bytes, { ...optionsOf(world), store, supersedes: { proof, reason } }).catch(toNothing);
+    const revocations = revokes ? [() => revoke(proof, { ...optionsOf(world), reason }).catch(toNothing)] : [];
+    const results = await sendAtOnce<{ readonly index?: number; readonly proof: unknown } | undefined>(world, [
+      ...rivals.map((rival) => () => replaceWith(rival)),
+      ...revocations,
+    ]);
+
+    withdraw(target);
+    const winners = rivals.filter((_, position) => results[position] !== undefined);
+    assert.ok(winners.length <= 1, `${target.name} has two successors`);
+    assert.ok(winners.length === 1 || results[2], "all requests were refused");
+    for (const winner of winners) {
+      const replacement = results[rivals.indexOf(winner)];
+      assert.ok((results[2]?.index ?? Infinity) > Number(replacement?.index), "a revoked entry was replaced");
+      noteProof(winner, replacement?.proof as Uint8Array, subject, false);
+      if (store) winner.storage = "stored";
+    }
+    return `replace ${target.name} twice at once ${describe({ name: "the library" }, { store, revokes })}`;
   }),
 
-  defineEvent(1, {}, async (world: World) => {
-    if (world.versions.every(({ state }) => state === "unregistered")) return undefined;
-    await site.notary.stop();
-    site.notary = await startNotary(suite, home, ["--no-ledger"]);
+  // Two programs store a file under one number: the same file, or two different files.
+  defineEvent(3, { isSame: oneIn(2) }, async (world: World, { isSame }) => {
+    const first = addVersion(world);
+    const versions = [first, isSame ? first : addVersion(world)];
+    const request = { subject: `${world.id}-${world.versions.length}-new`, store: true };
+    const sender = world.issuer.senders[0] as Sender;
+    const sends = versions.map((version) => () => sender.send(version.bytes, request));
+    const outcomes = await sendAtOnce(world, sends);
+
+    assert.equal(outcomes.filter(({ proof }) => proof).length, isSame ? 2 : 1, outcomes[0]?.message);
+    if (isSame) assert.equal(outcomes[0]?.object, outcomes[1]?.object, `${first.name} is stored twice`);
+    for (const [position, outcome] of outcomes.entries()) {
+      if (outcome.proof === undefined) continue;
+      noteNotarized(world, versions[position] as Version, outcome.proof, request);
+      noteStored(versions[position] as Version, outcome, request);
+    }
+    return `store ${versions.map(({ name }) => name).join(" and ")} under one number at once`;
+  }),
+];
+
+const otherEvents = [
+  defineEvent(4, { server: anyOne }, async (world: World, { server }) => {
+    world.site.chooseServer(server);
+    return (await world.lastRequest?.())?.replace(/^/, "again, ");
+  }),
+
+  // Another office files the same form, under a number of its own or under the same number.
+  defineEvent(3, { version: anyOne, isSameNumber: oneIn(2), revokes: oneIn(2) }, async (world: World, choices) => {
+    const version = pick(world.versions, choices.version) as Version;
+    if (version.otherIssuersCopy !== undefined) return undefined;
+    const options = { ...world.site.options(), token: world.otherIssuerToken };
+    const subject = (choices.isSameNumber ? version.number : undefined) ?? `other-${world.id}-${version.name}`;
+    const { proof } = await notarize(version.bytes, { ...options, subject, addPage: true });
+    if (choices.revokes) await revoke(proof, { ...options, reason });
+
+    version.otherIssuersCopy = { bytes: version.bytes, proof, isInForce: !choices.revokes };
+    return `another issuer notarizes ${choices.revokes ? "and revokes " : ""}${version.name}`;
+  }),
+
+  defineEvent(1, {}, async ({ site }: World) => {
+    await site.restart();
     return "restart the server";
   }),
 ];
 
-/** Verifying is the costly part, so an expectation is checked again only once the log has grown or the server restarted. */
+/** Verifying is the costly part, so an expectation is checked again only once the log has grown or the server changed. */
 async function checkPromises(world: World): Promise<void> {
-  const { treeSize } = await createNotaryClient({ url: site.notary.url }).status();
-  const isNew = (expectation: string) => {
-    const count = world.checked.size;
-    return world.checked.add(`${expectation} ${treeSize} ${site.notary.url}`).size > count;
-  };
+  const { site, checked } = world;
+  const { treeSize } = await createNotaryClient({ url: site.url() }).status();
 
-  for (const version of world.versions.filter(({ state }) => state !== "unregistered")) {
-    const bareFile = { bytes: version.bytes, isInForce: version.state === "in force" };
-    for (const [position, { bytes, isInForce, ...proof }] of [bareFile, ...version.copies].entries()) {
-      const name = position === 0 ? `${version.name}, without a proof,` : `copy ${position} of ${version.name}`;
-      if (!isNew(`${name} ${isInForce}`)) continue;
-      const { standing } = await verifyFile(bytes, { ...atServer(), ...proof });
-      assert.equal(standing.state, isInForce ? "in_force" : "ended", `${name} is ${standing.state}`);
-    }
-
-    if (version.storage === "none") continue;
-    const isKept = (await listObjects(version)).some(({ state }) => state === "whole");
-    assert.equal(isKept, version.storage === "stored", `${version.name} should be ${version.storage}`);
+  for (const version of world.versions) {
+    const expectation = JSON.stringify([version.name, version.state, version.storage, version.copies.length]);
+    const count = checked.size;
+    if (checked.add(`${expectation} ${treeSize} ${site.url()}`).size === count) continue;
+    await checkStanding(world, version);
+    await checkStorage(world, version);
   }
 }
 
-const signers = { key: createKeySigner(site), token: createTokenSigner(site, token) };
-let storyCount = 0;
+async function checkStanding({ site }: World, version: Version): Promise<void> {
+  const { bytes, state, otherIssuersCopy } = version;
+  const copies = new Map(version.copies.map((copy, position) => [`copy ${position + 1}`, copy]));
+  if (otherIssuersCopy !== undefined) copies.set("the other issuer's copy", otherIssuersCopy);
+  else if (state !== "unregistered") copies.set("the bare file", { bytes, isInForce: state === "in force" });
 
-for (const [name, signer] of Object.entries(signers))
-  test(`with a ${name}, a withdrawn file stays withdrawn, and an erased file stays erased`, () =>
-    testPromises<World>({
-      events: [...fileEvents, ...requests, ...otherEvents],
-      async startStory() {
-        const id = `story${++storyCount}`;
-        const world = { ...createModel(id), signer, folder: join(home, id), nameCount: 0, checked: new Set<string>() };
-        await startWithProof(world, storyCount % 2 === 0 ? `${id}-0` : undefined);
-        return world;
-      },
-      checkPromises,
-      stories: 60,
-      maxEvents: 40,
-    }));
+  for (const [name, { bytes, isInForce, ...proof }] of copies) {
+    const { standing } = await verifyFile(bytes, { ...site.options(), ...proof });
+    assert.equal(standing.state, isInForce ? "in_force" : "ended", `${name} of ${version.name} is ${standing.state}`);
+  }
+}
+
+async function checkStorage(world: World, version: Version): Promise<void> {
+  const objects = (await listObjects(world, version)).filter(({ state }) => state === "whole");
+  assert.equal(objects.length > 0, version.storage === "stored", `${version.name} should be ${version.storage}`);
+  for (const { id, subject } of objects)
+    assert.equal(subject, version.storedNumbers.get(id) ?? subject, `${version.name} is stored under another number`);
+  const entries = new Set(objects.map(({ entryIndex }) => entryIndex));
+  assert.equal(entries.size, objects.length, `${version.name} is stored twice for one entry`);
+}
+
+async function createIssuer(site: Site, kind: "key" | "token"): Promise<Issuer> {
+  if (kind === "token") {
+    const credential = { token: await site.addToken("Permits") };
+    const senders = createTokenSenders(site, credential.token);
+    return { credential, ways: [createLibraryWay(site, credential)], senders };
+  }
+
+  // The command creates its key when it first signs.
+  assert.equal((await run(["notarize", "-", ...site.args()], { ...site, input: "the first file" })).code, 0);
+  const key = await loadKey(undefined, { data: site.data });
+  const credential = { key, token: await site.addToken("Scanner", "creator") };
+  const ways = [createLibraryWay(site, credential), createCommandWay(site), createCommandWay(site)];
+  return { credential, ways, senders: createKeySenders(site, credential) };
+}
+
+const postgres = postgresForTests();
+const sites = [
+  { name: "one server", stories: 50, skip: false, createDatabase: async () => undefined },
+  {
+    name: "two servers",
+    stories: 20,
+    skip: postgres.skip ?? false,
+    createDatabase: async () => (await postgres.server()).createDatabase(),
+  },
+];
+
+for (const kind of ["key", "token"] as const)
+  for (const { name, stories, skip, createDatabase } of sites)
+    test(`with a ${kind} and ${name}, every way in keeps the promises about files`, { skip }, async (t) => {
+      const site = await startSite(t, await createDatabase());
+      const [issuer, otherIssuerToken] = [await createIssuer(site, kind), await site.addToken("Licenses")];
+      let storyCount = 0;
+
+      await testPromises<World>({
+        events: [...fileEvents, ...requests, ...simultaneousEvents, ...otherEvents],
+        // Each story begins with a notarized file, since most events need one.
+        async startStory() {
+          const id = `story${++storyCount}`;
+          const surroundings = { site, issuer, otherIssuerToken, folder: join(site.home, id) };
+          const world = { ...createModel(id), ...surroundings, nameCount: 0, checked: new Set<string>() };
+          const file = addFile(world, newPath(world), addVersion(world));
+          const subject = chooseNumber(world, file.version, storyCount % 2 === 0);
+          await notarizeFile(world, issuer.ways.at(-1) as Way, file, { subject, store: true });
+          return world;
+        },
+        checkPromises,
+        stories,
+        maxEvents: 40,
+      });
+    });

@@ -8,12 +8,18 @@ export interface Version {
   state: "unregistered" | "in force" | "withdrawn";
   storage: "none" | "stored" | "erased";
   number: string | undefined;
+  /** The record numbers under which it is in force. */
+  readonly numbers: Set<string>;
+  /** By the id of each stored file, the record number that its caller named. */
+  readonly storedNumbers: Map<string, string>;
   /** What people were given of it, besides the bare file. */
   copies: Copy[];
   /** The version that replaced it, unless it was put back in force since. */
   successor?: Version | undefined;
   /** If set, an earlier proof of this version may have ended, and can then not be replaced again. */
   hasReplacedItself?: true;
+  /** If another issuer has an entry of the same bytes, the bytes alone name no record. */
+  otherIssuersCopy?: Copy;
 }
 
 /** A file with its proof, or a sealed PDF, which has its proof inside. */
@@ -46,22 +52,32 @@ export function createModel(id: string): Model {
 export function addVersion({ id, versions }: Model): Version {
   const name = `version ${versions.length + 1}`;
   const bytes = testPdf(`${name} of ${id}`);
-  const version: Version = { name, bytes, state: "unregistered", storage: "none", number: undefined, copies: [] };
+  const record = { number: undefined, numbers: new Set<string>(), storedNumbers: new Map() };
+  const version: Version = { name, bytes, state: "unregistered", storage: "none", copies: [], ...record };
   versions.push(version);
   return version;
 }
 
-/** Records that the file got a new proof. A withdrawn version returns to force only on an explicit request. */
-export function noteProof(model: Model, file: ModelFile, proof: Uint8Array, isExplicit: boolean): void {
+/** Records that the version got a proof. A withdrawn version returns to force only on an explicit request. */
+export function noteProof(version: Version, proof: Uint8Array, number: string | undefined, isExplicit: boolean): void {
+  if (version.state === "unregistered" || (version.state === "withdrawn" && isExplicit))
+    Object.assign(version, { state: "in force", successor: undefined, number });
+
+  const isInForce = version.state === "in force";
+  if (isInForce && number !== undefined) version.numbers.add(number);
+  version.copies.push({ bytes: version.bytes, proof, isInForce });
+}
+
+/** Records that the proof beside the file is now of the file's version. */
+export function noteProofBeside(model: Model, file: ModelFile): void {
   const { version, proofOf, path } = file;
   if (proofOf !== undefined) model.earlierVersions.set(path, new Set(model.earlierVersions.get(path)).add(proofOf));
   file.proofOf = version;
+}
 
-  if (version.state === "unregistered" || isExplicit) {
-    version.state = "in force";
-    version.successor = undefined;
-  }
-  version.copies.push({ bytes: version.bytes, proof, isInForce: version.state === "in force" });
+/** Whether the version would be a second, different file under this record number. */
+export function isNumberTaken({ versions }: Model, version: Version, number: string | undefined): boolean {
+  return number !== undefined && !version.numbers.has(number) && versions.some(({ numbers }) => numbers.has(number));
 }
 
 /** The versions that a clerk means by revoking or replacing the file's proof. */
@@ -72,5 +88,6 @@ export function listVersionsAt(model: Model, { path, proofOf }: ModelFile): Vers
 export function withdraw(version: Version): void {
   if (version.state === "unregistered") return;
   version.state = "withdrawn";
+  version.numbers.clear();
   for (const copy of version.copies) copy.isInForce = false;
 }
