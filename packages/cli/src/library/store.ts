@@ -111,8 +111,7 @@ export async function storeWithKey(
   if (isErased && !revive)
     throw new AttestryError("POLICY_ERASED", "This content was erased, so it was not stored again. revive stores it.");
 
-  const current = replaces === undefined ? await findCurrentEntry(connection, digest, subject) : undefined;
-  const registration = current ?? (await registerFile(connection, digest, claims));
+  const registration = await (replaces === undefined ? registerOnce : registerFile)(connection, digest, claims);
   const statement = encodeForResubmission(parseProofFile(registration.proof));
   const commit = (id: string) => retryRequest(() => vault.commit(id, statement, purpose));
 
@@ -167,6 +166,19 @@ async function appendPart(vault: VaultClient, id: string, start: number, part: U
     if (offset < start) throw new AttestryError("NOT_FOUND", "The server has lost a part of the upload. Call again.");
     await vault.append(id, offset, part.subarray(offset - start));
   });
+}
+
+/** Two calls at the same moment each make an entry. Both then use the earlier entry, and so get one stored file. */
+async function registerOnce(
+  connection: IssuerConnection,
+  digest: Uint8Array,
+  claims: FileClaims,
+): Promise<FileRegistration> {
+  const current = await findCurrentEntry(connection, digest, claims.subject);
+  if (current !== undefined) return current;
+
+  const registered = await registerFile(connection, digest, claims);
+  return { ...registered, ...(await findCurrentEntry(connection, digest, claims.subject)) };
 }
 
 /** The issuer's earliest entry of that content and record number that is in force. */
