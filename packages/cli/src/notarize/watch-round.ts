@@ -107,7 +107,7 @@ async function handleChange(file: SettledFile, digest: Uint8Array, round: Round)
     checkStillSettled(file);
     const flaw = describeFlaw(file);
     if (flaw !== undefined) throw new AttestryError("USAGE_FILE", `Now ${flaw}.`);
-    const replaces = { ...readEarlierFile(proofPath), reason: replacementReason, scope: "record" as const };
+    const replaces = { ...readEarlierFile(proofPath), reason: replacementReason };
     return registerFile(connection, digest, { ...claims, replaces });
   };
   const outcome = await notarizeOneFile(file, round, replace, digest);
