@@ -365,7 +365,8 @@ async function createIssuer(site: Site, kind: "key" | "token"): Promise<Issuer> 
   assert.equal((await run(["notarize", "-", ...site.args()], { ...site, input: "the first file" })).code, 0);
   const key = await loadKey(undefined, { data: site.data });
   const credential = { key, token: await site.addToken("Scanner", "creator") };
-  const ways = [createLibraryWay(site, credential), createCommandWay(site), createCommandWay(site)];
+  const command = createCommandWay({ ...site, env: { ATTESTRY_TOKEN: credential.token } });
+  const ways = [createLibraryWay(site, credential), command, command];
   return { credential, ways, senders: createKeySenders(site, credential) };
 }
 

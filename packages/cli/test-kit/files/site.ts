@@ -36,7 +36,9 @@ export async function startSite(t: Scope, database?: string) {
     url,
     args,
     options: () => ({ server: url(), data }),
-    chooseServer: (chosen: number): void => void (choice = chosen),
+    chooseServer(chosen: number): void {
+      choice = chosen;
+    },
     openVault: () => createVaultClient({ url: url(), token }),
     addToken: async (name: string, role = "issuer"): Promise<string> =>
       (await runJson(["token", "add", name, "--role", role, ...args()], { home, env })).values[0].token,

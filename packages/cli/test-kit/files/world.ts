@@ -94,7 +94,10 @@ export async function notarizeFiles(
     const outcome = outcomes.get(path) ?? { status: "already" };
     const subject = request.subject ?? earlierNumbers[position];
     const keepsNumber = subject === (earlierNumbers[position] ?? subject);
-    if ((proofOf === undefined || (request.force && keepsNumber)) && isOrdinary(world, version, { ...request, subject }))
+    if (
+      (proofOf === undefined || (request.force && keepsNumber)) &&
+      isOrdinary(world, version, { ...request, subject })
+    )
       assert.notEqual(outcome.status, "refused", `${nameOf(file)} was refused: ${outcome.message}`);
     if (outcome.status === "refused") continue;
 
@@ -117,7 +120,12 @@ const isProofBeside = (path: string, proof: Uint8Array | undefined): boolean =>
 const entryOf = (proof: Uint8Array): Uint8Array => parseProofFile(proof).statement.entry;
 
 /** Updates the model after `file` has replaced the version whose proof lay beside `old`. */
-export function noteReplacement(world: World, old: ModelFile, file: ModelFile, earlierNumber: string | undefined): void {
+export function noteReplacement(
+  world: World,
+  old: ModelFile,
+  file: ModelFile,
+  earlierNumber: string | undefined,
+): void {
   const { version } = file;
   const target = old.proofOf as Version;
   const successor = target === version ? version : (target.successor ?? version);
