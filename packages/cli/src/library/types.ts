@@ -172,10 +172,7 @@ export interface NotarizedFolder {
 
 /** Who seals a PDF, and what is added to it. */
 export interface SealOptions
-  extends Pick<
-    NotarizeOptions,
-    "server" | "data" | "key" | "token" | "subject" | "issuer" | "chain" | "revive" | "addPage"
-  > {
+  extends Omit<NotarizeOptions, "type" | "out" | "force" | "supersedes" | "store" | "recordClass" | "purpose"> {
   /** The path of the copy. Default: `NAME.sealed.pdf` beside the original. */
   readonly out?: string | undefined;
   /** Replaces another file at that path, but never the original. */
