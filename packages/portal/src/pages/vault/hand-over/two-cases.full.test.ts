@@ -37,6 +37,7 @@ test("the sender chooses the case, and decides on what may be of another", async
   await dialog.getByLabel("Quality check").check();
   await dialog.getByText(words.preview.counts(3, 4)).waitFor();
   assert.ok(await dialog.getByLabel("Kim Lawyer").first().isDisabled());
+  await dialog.getByText(`unit-1/A.MP4 ${words.preview.files.renamed("001-unit-1-A.mp4")}`).waitFor();
   await look(page, "hand-over-preview");
   await makePackage();
   const [saved] = await Promise.all([
