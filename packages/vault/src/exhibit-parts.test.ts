@@ -53,6 +53,7 @@ test("an exhibit's parts are decided when they are stored", async (t) => {
     const beside = neighbors?.map(([other, date]) => ({ name: `DJI_0001.${other}`, size: 50, modifiedAt: date }));
     await vault.addLabel(id, { file: { name: `DJI_0001.${extension}`, modifiedAt, ...(beside && { beside }) } });
     const statement = await vault.statementOf(content, `dock/${stem}.${extension}`);
+    await vault.notary.register([statement], { addPage: true }); // cards reuse names
     return async () => (await vault.commitUpload(id, statement, access)).id;
   }
   const store = async (stem: string, file: File): Promise<string> => (await upload(stem, file))();
