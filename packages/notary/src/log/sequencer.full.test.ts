@@ -298,7 +298,7 @@ for (const { step, when, error } of oneFault) {
       submitUntilAnswered(sequencer, sampleEntries(1, "alone")),
     ]);
     assert.deepEqual(store.waiting, [], "the fault came to pass");
-    answers.push(...rounds.flat(), ...(await sequencer.submit(sampleEntries(5, "after"))));
+    answers.push(...rounds.flat(), ...(await submitUntilAnswered(sequencer, sampleEntries(5, "after"))));
     await checkAnswers(store, answers, 250 + 10 + 1 + 5);
   });
 }
