@@ -10,6 +10,7 @@ import { FileDrop } from "../../parts/file-drop.tsx";
 import { hashDroppedFile } from "../../parts/hash-dropped-file.ts";
 import { Panel } from "../../parts/panel.tsx";
 import { ProblemAlert } from "../../parts/problem-alert.tsx";
+import { Progress } from "../../parts/progress.tsx";
 import { fetchSession, type Session } from "../../session.ts";
 import { useAction } from "../../use-action.ts";
 import { useDraft, useDraftState } from "../../use-draft.ts";
@@ -18,6 +19,7 @@ import { openDatabase } from "../notarize/device-database.ts";
 import { findDeviceKey, findUnclaimedKey } from "../notarize/device-key.ts";
 import { findOtherRecords, signAmendment, submitAmendment } from "./amendment.ts";
 import type { EntryWords } from "./entry-words.ts";
+import { StoreField, useStoreChoice } from "./store-choice.tsx";
 
 export interface AmendPanelProps {
   readonly words: EntryWords["amend"];
@@ -39,7 +41,7 @@ export function AmendPanel(props: AmendPanelProps): VNode | null {
       {problem && <ProblemAlert error={problem} />}
       {key === "another" && <p>{words.otherIssuer(statement.issuer)}</p>}
       {key === "unreadable" && <p>{words.unreadableKeys}</p>}
-      {typeof key === "object" && <AmendForm {...props} signer={key} />}
+      {typeof key === "object" && <AmendForm {...props} signer={key} session={session} />}
     </Panel>
   );
 }
@@ -57,17 +59,42 @@ async function findIssuerKey(name: string, session: Session): Promise<Signer | "
   return keys.find((key) => key && enrolledKeys.some(({ id }) => id === encodeBase64Url(key.thumbprint))) ?? "another";
 }
 
-function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { readonly signer: Signer }): VNode {
+interface AmendFormProps extends AmendPanelProps {
+  readonly signer: Signer;
+  readonly session: Session;
+}
+
+function AmendForm({ words, statement, signer, session, onDone }: AmendFormProps): VNode {
   const draft = useDraft("amendment");
   const [kind, setKind] = useDraftState<"replace" | "revoke">(draft, "kind", "replace");
   const [reasonInput, setReasonInput] = useDraftState(draft, "reasonInput", "");
   const [isSubmitted, setSubmitted] = useState(false);
-  const [version, setVersion] = useDraftState<NewVersion | undefined>(draft, "version", undefined);
+  const [draftVersion, setDraftVersion] = useDraftState<NewVersion | undefined>(draft, "version", undefined);
+  const [file, setFile] = useState<File>();
+  const [sentFraction, setSentFraction] = useState<number>();
+  const store = useStoreChoice(session, statement);
+  // A draft keeps only the file's hash, so a file that is to be stored must be chosen again after a reload.
+  const version = store.isOn && file === undefined ? undefined : draftVersion;
   const { busy, error, run } = useAction(draft);
   /** The signed statements, cached so that a retry sends the same ones: the first attempt may have arrived. */
   const signedCache = useRef(new Map<string, Uint8Array[]>());
   const otherCopies = useRemote(() => findOtherRecords(statement), "copies").value ?? [];
   const reason = tidyText(reasonInput);
+
+  const chooseVersion = (chosen?: NewVersion, chosenFile?: File): void => {
+    setDraftVersion(chosen);
+    setFile(chosenFile);
+  };
+
+  async function send(statements: readonly Uint8Array[]): Promise<void> {
+    if (kind === "revoke" || !store.isOn || file === undefined) return submitAmendment(statements);
+    const { replaceAndStore } = await import("./stored-version.ts");
+    const { recordClass } = store;
+    const caseNumbers = store.mayFile ? store.caseNumbers : [];
+    await replaceAndStore(session, { file, statements, recordClass, caseNumbers, onProgress: setSentFraction }).finally(
+      () => setSentFraction(undefined),
+    );
+  }
 
   const submit = (event: Event): void => {
     event.preventDefault();
@@ -83,7 +110,7 @@ function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { rea
       const statements =
         signedCache.current.get(cacheKey) ?? (await signAmendment(statement, { reason, content }, signer));
       signedCache.current.set(cacheKey, statements);
-      await submitAmendment(statements);
+      await send(statements);
       await onDone();
     });
   };
@@ -106,9 +133,10 @@ function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { rea
           statement={statement}
           version={version}
           isSubmitted={isSubmitted}
-          onChange={setVersion}
+          onChange={chooseVersion}
         />
       )}
+      {kind === "replace" && <StoreField words={words.store} choice={store} />}
       <TextField
         id="amend-reason"
         label={words.reason}
@@ -122,9 +150,14 @@ function AmendForm({ words, statement, signer, onDone }: AmendPanelProps & { rea
           <a href={`/entry/${index}`}>{words.otherCopy(index)}</a>
         </p>
       ))}
+      {sentFraction !== undefined && <Progress label={words.store.sending} fraction={sentFraction} />}
       {error && <FailureAlert words={words} error={error} />}
       <p class="buttons">
-        <SubmitButton variant="secondary" label={words[kind].submit} disabled={busy} />
+        <SubmitButton
+          variant="secondary"
+          label={words[kind].submit}
+          disabled={busy || (kind === "replace" && store.isLoading)}
+        />
       </p>
     </form>
   );
@@ -139,7 +172,7 @@ interface NewVersion {
 interface VersionFieldProps extends Omit<AmendPanelProps, "onDone"> {
   readonly version: NewVersion | undefined;
   readonly isSubmitted: boolean;
-  onChange(version: NewVersion | undefined): void;
+  onChange(version?: NewVersion, file?: File): void;
 }
 
 function VersionField({ words, statement, version, isSubmitted, onChange }: VersionFieldProps): VNode {
@@ -152,7 +185,7 @@ function VersionField({ words, statement, version, isSubmitted, onChange }: Vers
     const hash = await hashDroppedFile([file], words, setMessage);
     if (hash === undefined || latestFile.current !== file) return;
     if (hash === encodeHex(statement.digest)) setMessage(words.sameFile);
-    else onChange({ name: file.name, type: file.type, hash });
+    else onChange({ name: file.name, type: file.type, hash }, file);
   };
   return (
     <div class="field">

@@ -17,12 +17,14 @@ import { Icon } from "../../parts/icons.tsx";
 import { Progress } from "../../parts/progress.tsx";
 import { formatTimecode } from "../../parts/recording/positions.ts";
 import { type Shell, useShell } from "../../shell.ts";
+import { useRemote } from "../../use-remote.ts";
 import { workingCopy as en } from "../../words/en/working-copy.ts";
 import { workingCopy as es } from "../../words/es/working-copy.ts";
 import { preparePackage } from "./clip-package.tsx";
 import { errorWordsOf } from "./describe-object.ts";
 import { fileNameOf, readToBlob } from "./download-content.ts";
 import { type ClipRequest, type ExportedClip, exportClip } from "./export-clip.ts";
+import { verifyObject } from "./registration-warning.tsx";
 import { OtherVehiclesNotice, PlanNotice } from "./route/position-notices.tsx";
 import type { AccessProps, VaultContext } from "./vault-context.ts";
 
@@ -70,6 +72,9 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
   useEffect(() => {
     if (isReady) link.current?.click();
   }, [isReady]);
+  // The page may have been open since before the file was revoked or replaced.
+  const registration = useRemote(async () => (isReady ? verifyObject(object) : undefined), String(isReady)).value;
+  const hasEnded = registration?.standing.state === "ended";
   return (
     <div class="copy" data-stage={stage.name}>
       {(stage.name === "receiving" || stage.name === "checking" || stage.name === "cutting") && (
@@ -87,8 +92,9 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
         </>
       )}
       {stage.name === "good" && (
-        <p class="copy__good" role="status">
-          <Icon name="check" /> {stage.clip ? describeClip(stage.clip, context, shell) : words.verified}{" "}
+        <p class={hasEnded ? undefined : "copy__good"} role="status">
+          {registration?.isReliable && <Icon name="check" />}{" "}
+          {stage.clip ? describeClip(stage.clip, context, shell) : words.verified}{" "}
           <a
             href={stage.url}
             download={
@@ -102,6 +108,7 @@ export function ExportCopy({ context, object, mode, clip, purpose, onAccessed }:
           </a>
         </p>
       )}
+      {hasEnded && <Alert tone="warning" isSlim text={words.notInForce} />}
       {stage.name === "good" && clip?.routeFile && (
         <PlanNotice words={context.words.route} plan={stage.clip?.positions?.source?.plan} />
       )}

@@ -251,6 +251,7 @@ export const words = {
     cancel: "Cancel",
     cancelled: "Canceled. The audit trail shows that an export was started.",
     verified: "The copy is complete and matches the fingerprint.",
+    notInForce: "This file is no longer in force. Do not rely on the copy.",
     hashMismatch: "The received copy does not match the fingerprint. Nothing was saved. Tell the agency’s IT staff.",
     incomplete: "The copy is incomplete. Nothing was saved. Check the connection, and try again.",
     tooLarge: "This browser has no room for a copy of this size. Use the command",

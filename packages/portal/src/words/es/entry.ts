@@ -66,6 +66,17 @@ export const words: typeof en = {
     unreadable: "No se pudo leer el archivo. Elíjalo de nuevo.",
     noFile: "Elija un archivo como versión nueva.",
     sameFile: "Este es el archivo que está registrado. Elija la versión nueva.",
+    store: {
+      label: "Guardar también la versión nueva",
+      hint: "Se envía a Archivos guardados, donde se cifra y se anota cada uso.",
+      sameClass: (name) => `Como la versión anterior, se guarda en la clase documental ${name}.`,
+      sameCases: (numbers) => `Se archiva en ${numbers}.`,
+      askCustodian: (numbers) => `Pida a un custodio que la archive en ${numbers}.`,
+      notStored: "El archivo mismo no se envía. Consérvelo.",
+      notPermitted:
+        "La versión anterior está guardada, pero su función no permite guardar la nueva. Conserve el archivo.",
+      sending: "Guardando la versión nueva",
+    },
     reason: "Motivo",
     reasonHint: "Queda a la vista de todos: sin nombres ni otros datos personales.",
     noReason: "Escriba el motivo.",
@@ -76,6 +87,7 @@ export const words: typeof en = {
       POLICY_ISSUER_REVOKED: "Rechazado: su clave fue revocada.",
       POLICY_WITHDRAWN:
         "La nueva versión fue revocada o reemplazada antes. Para usarla, certifíquela primero otra vez.",
+      CONFLICT_FILE_CHANGED: "El archivo cambió desde que lo eligió. Elíjalo de nuevo.",
       CONFLICT_EXISTS: "Esta entrada ya fue revocada o reemplazada. Vuelva a cargar la página.",
     },
   },

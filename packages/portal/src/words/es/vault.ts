@@ -253,6 +253,7 @@ export const words: typeof en = {
     cancel: "Cancelar",
     cancelled: "Cancelado. El historial de auditoría dice que se empezó una exportación.",
     verified: "La copia está completa y es exactamente aquello de lo que se tomó la huella.",
+    notInForce: "Este archivo ya no está vigente. No se base en la copia.",
     hashMismatch:
       "Lo que llegó no es aquello de lo que se tomó la huella. No se guardó nada. Avise a quien opera el sistema.",
     incomplete: "La copia se cortó antes del final. No se guardó nada. Revise la conexión e inténtelo de nuevo.",
