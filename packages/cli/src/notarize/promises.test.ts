@@ -256,7 +256,7 @@ const simultaneousEvents = [
     const replaceWith = ({ bytes }: Version) =>
       notarize(bytes, { ...optionsOf(world), store, supersedes: { proof, reason } }).catch(toNothing);
     const revocations = revokes ? [() => revoke(proof, { ...optionsOf(world), reason }).catch(toNothing)] : [];
-    const results = await sendAtOnce<{ readonly index?: number; readonly proof: unknown } | undefined>(world, [
+    const results = await sendAtOnce<{ readonly index?: number; readonly proof?: Uint8Array } | undefined>(world, [
       ...rivals.map((rival) => () => replaceWith(rival)),
       ...revocations,
     ]);
