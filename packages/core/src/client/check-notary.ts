@@ -106,7 +106,8 @@ export async function connectWithWatch(
       ...(connection.mirror === undefined && {
         answers: responseWatch,
         findPaper: (digest: Uint8Array, key?: string) => searchInstruments(options, digest, key),
-        findRecordStanding: (...query) => fetchRecordStanding(options, ...query),
+        findRecordStanding: async (...query) =>
+          (await import("./fetch-record-standing.ts")).fetchRecordStanding(options, ...query),
       }),
       issuers: () => (issuers ??= listIssuers()),
     };
@@ -126,21 +127,6 @@ async function searchInstruments(
   const path = `/v1/papers/${encodeHex(digest)}${key ? `?key=${key}` : ""}`;
   const steps = v.array(v.object({ record: v.string() }));
   return getJson<InstrumentSearchResult>((exchange) => send({ ...exchange, headers }), path, { steps });
-}
-
-async function fetchRecordStanding(
-  options: NotaryClientOptions,
-  register: string,
-  record: string,
-  entry?: number,
-): Promise<RecordStanding> {
-  const send = createSend(options);
-  const headers = (await options.viewer?.()) ?? {};
-  const path = `/v1/registers/${encodeURIComponent(register)}/records/${encodeURIComponent(record)}/standing${entry ? `?entry=${entry}` : ""}`;
-  const ending = v.optional(v.object({ reason: v.string() }));
-  const instrumentsChanged = v.optional(v.object({ instruments: v.optional(v.array(v.object({}))) }));
-  const members = { record: v.literal(record), ended: ending, disputed: ending, instrumentsChanged };
-  return getJson<RecordStanding>((exchange) => send({ ...exchange, headers }), path, members);
 }
 
 /** @throws MALFORMED_* if the status's operator statement is damaged */

@@ -4,15 +4,14 @@
  */
 import { equalBytes } from "../bytes.ts";
 import { thumbprintUri } from "../cose/cose-key.ts";
-import { AttestryError } from "../errors.ts";
 import { isInUse } from "../log-keys/pins.ts";
 import { logsShareKeys } from "../log-keys/successor.ts";
 import type { ProofFile } from "../statement/proof-file.ts";
-import { guardNameOf, reservedSignerOf } from "../statement/reserved-claims.ts";
+import { reservedSignerOf } from "../statement/reserved-claims.ts";
 import type { Statement } from "../statement/statement.ts";
 import type { Trust, TrustedLog, TrustedOperator } from "../trust/trust-file.ts";
-import { hasReceiptKey, type TreeFinding, unknownFinding } from "./check-tree.ts";
-import { type CheckFinding, runCheck, trustMathematics } from "./run-check.ts";
+import { hasReceiptKey, type TreeFinding } from "./check-tree.ts";
+import { runCheck, trustMathematics } from "./run-check.ts";
 import type { Check } from "./verify-report.ts";
 
 /** A list of the notary's own keys, and who says so. */
@@ -91,51 +90,16 @@ export interface AuthorityContext {
 export async function checkAuthority(statement: Statement, context: AuthorityContext): Promise<Check[]> {
   const owner = reservedSignerOf(statement);
   if (owner === undefined) return [];
-  const check = (): CheckFinding => {
-    if (context.tree?.isIncluded !== true)
-      return unknownFinding(
-        "Whether the signer was entitled cannot be told before the entry is proven in a trusted log.",
-      );
-    return owner === "guard" ? checkGuardAuthority(statement, context.trust) : checkNotaryAuthority(statement, context);
+  const { tree, trust, operators, hasHistory } = context;
+  const { checkReservedSigner } = await import("./check-reserved-signer.ts");
+  const signer = {
+    owner,
+    isIncluded: tree?.isIncluded === true,
+    keySource: findNotaryKeySource(statement, operators),
+    hasKeyLists: operators.keyLists.length > 0,
+    hasHistory,
   };
-  return [await runCheck("authority", "the trust settings", check)];
-}
-
-function checkNotaryAuthority(statement: Statement, { operators, hasHistory }: AuthorityContext): CheckFinding {
-  const { issuer, subject } = statement;
-  const source = findNotaryKeySource(statement, operators);
-  if (source !== undefined) {
-    const trust = source === "log" ? "the log's signed list of the notary's keys" : "the trust file";
-    return { detail: "The notary signed it with its own key.", trust, facts: { owner: "notary", by: source } };
-  }
-  if (operators.keyLists.length > 0)
-    throw authorityError(statement, `Only the notary may sign this, under ${subject}. It is signed by ${issuer}.`);
-  // An extract may lack a list of keys, and a log may have an imitated history, so this pass is weaker.
-  if (hasHistory)
-    return {
-      detail: "Its signer also registered the rules and the changes in its history. Nothing names the notary's keys.",
-      trust: "the record's history; the notary or a newer trust file can confirm the signer",
-      facts: { owner: "notary", by: "history" },
-    };
-  return unknownFinding(
-    "Only the notary may sign this, and nothing here names the notary's keys. Verify it online, or with the agency's newest trust file.",
-  );
-}
-
-function checkGuardAuthority(statement: Statement, { guards = [] }: Trust): CheckFinding {
-  const { issuer, subject } = statement;
-  const guard = guardNameOf(subject);
-  if (guard === undefined) throw authorityError(statement, `It imitates a guard's statement, under ${subject}.`);
-  const listedGuards = guards.filter(({ name }) => name === guard);
-  const detail = `It speaks for the guard ${guard} of ${issuer}, and for no other.`;
-  if (listedGuards.length === 0) return { detail, trust: "its signer", facts: { owner: "guard", guard, by: "issuer" } };
-  if (listedGuards.some((listedGuard) => listedGuard.issuer === issuer))
-    return { detail, trust: "the trust file", facts: { owner: "guard", guard, by: "trust_file" } };
-  throw authorityError(statement, `The trust file names another issuer for the guard ${guard} than ${issuer}.`);
-}
-
-function authorityError({ issuer, subject }: Statement, message: string): AttestryError {
-  return new AttestryError("VERIFY_AUTHORITY", message, { data: { issuer, subject } });
+  return [await runCheck("authority", "the trust settings", () => checkReservedSigner(statement, signer, trust))];
 }
 
 function includesKey(keys: readonly Uint8Array[], key: Uint8Array): boolean {
