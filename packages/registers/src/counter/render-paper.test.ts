@@ -1,10 +1,12 @@
 // What the counter's papers say and hide. A stand-in for the thread keeps what it is asked to print.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { openSealedPdf, parseProofFile } from "@attestry/core";
+import { openSealedPdf, parseProofFile, parseStatement, sealPdf, sha256 } from "@attestry/core";
 import type { HiddenArea } from "@attestry/core/client";
 import { parseProfile, type StampLayout } from "@attestry/core/internal/register";
 import { closedSubject, parseRules, recordSubject } from "@attestry/core/register";
+import type { EventKind } from "@attestry/notary/internal/access";
+import { capacityOf, sourcesOf } from "../../../core/src/statement/capacity.ts";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
 import type { CopyCertificate } from "../../../notary/src/pdf/pades/certified-copy.ts";
 import type { Endorsement } from "../../../notary/src/pdf/pades/endorsement.ts";
@@ -177,6 +179,30 @@ test("papers", async (t) => {
     const closed = { ...rules, visibility: { ...rules.visibility, public: [] } };
     const { proof } = openSealedPdf((await print("stamped", instrument, { rules: closed })).pdf) ?? assert.fail();
     assert.equal(parseProofFile(proof).statement.subject, closedSubject);
+  });
+
+  await t.test("only the copy's own proof names the sealed document that a closed register has copied", async () => {
+    const pages = testPdf("Sealed");
+    const { index } = await access.notaryIssuer.register(pages, { contentType: "application/pdf", subject: "Deed 4" });
+    const sealed = sealPdf(pages, await notary.proofFile(index));
+    const { order } = createOrder(instrument);
+    // The copy is only signed, since the server's registers do not have this secret.
+    let signedStatement: Uint8Array = new Uint8Array();
+    async function register(file: Uint8Array, claims: EventKind) {
+      signedStatement = await access.notaryIssuer.sign(file, claims);
+      return { index: 0, leafHash: new Uint8Array(32) };
+    }
+    const issuer = { ...access.notaryIssuer, register };
+    const { pdf } = await print("certified", instrument, {
+      rules: { ...rules, visibility: { ...rules.visibility, public: [] } },
+      context: { ...order.context, issuer, readBlindingSecret: async () => new Uint8Array(32) },
+      notary: { ...order.notary, origin: notary.origin, proofFile: async () => signedStatement },
+      scans: { ...order.scans, load: async (...query) => ({ ...(await order.scans.load(...query)), pdf: sealed }) },
+    });
+    const { statement } = parseProofFile(openSealedPdf(pdf)?.proof ?? assert.fail());
+    assert.deepEqual(sourcesOf(statement), [{ index, digest: sha256(pages), sealedDigest: sha256(sealed) }]);
+    const logged = parseStatement(statement.entry);
+    assert.deepEqual([capacityOf(logged), sourcesOf(logged)], ["copy", ["elsewhere"]]);
   });
 
   const linesOf = ({ title, subtitle, sections = [] }: Paper): string[] => [

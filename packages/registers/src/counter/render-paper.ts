@@ -2,17 +2,18 @@
 
 import { AttestryError, sealPdf, sha256 } from "@attestry/core";
 import type { HiddenArea, InstrumentVersion, LaterInstrument } from "@attestry/core/client";
-import { copySubjects } from "@attestry/core/internal/proofs";
+import { type CopySource, copySubjects, withOpening } from "@attestry/core/internal/proofs";
 import { billFor, describeVoid } from "@attestry/core/internal/register";
 import { v } from "@attestry/core/internal/schema";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
-import { logSubjectOf } from "@attestry/core/register";
+import { closedSubject, logSubjectOf } from "@attestry/core/register";
 import type { Notary } from "@attestry/notary/internal/notary";
 import { withTranslation } from "@attestry/notary/internal/pdf";
 import { type CertificateLanguage, officeLanguage } from "@attestry/notary/internal/pdf-text";
 import { createScanError, createUndrawableError, isUndrawable, type ParsedScan } from "@attestry/notary/internal/scans";
 import { parseStoredJson } from "@attestry/platform/internal/system";
 import { publicVoidSubjects, revokeAsVoid } from "../records/voiding-order.ts";
+import { hideClaims } from "../store/state/hidden-papers.ts";
 import { findCopySources } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
@@ -96,16 +97,20 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
   const sources = findCopySources(receivedScan.pdf, notary.origin);
   const signedPdf = await notary.signPdf(stampedPdf);
   const digest = sha256(signedPdf);
-  const also = [
-    ...copySubjects(digest, sources),
+  const subjectsWith = (namedSources: readonly CopySource[]): string[] => [
+    ...copySubjects(digest, namedSources),
     ...publicVoidSubjects(rules, request.voidedBy, digest),
     ...(recording === undefined ? [] : [stampSubjectOf(recording)]),
   ];
-  const claims = { contentType: "application/pdf", subject: logSubjectOf(rules, number), also };
-  const { index, leafHash } = await context.issuer.register(signedPdf, claims);
+  const claims = { subject: logSubjectOf(rules, number), also: subjectsWith(sources) };
+  // A source's entry has a record number, so it would show which record of a closed register was copied.
+  const isHidden = claims.subject === closedSubject && sources.some((source) => source !== "elsewhere");
+  const hidden = isHidden ? await hideClaims(context, claims, subjectsWith(["elsewhere"])) : undefined;
+  const signedClaims = { contentType: "application/pdf", ...(hidden?.signedClaims ?? claims) };
+  const { index, leafHash } = await context.issuer.register(signedPdf, signedClaims);
   if (request.voidedBy !== undefined)
     await revokeAsVoid(context, rules, { subject: claims.subject, leafHash, order: request.voidedBy });
-  return sealPdf(signedPdf, await notary.proofFile(index));
+  return sealPdf(signedPdf, withOpening(await notary.proofFile(index), hidden?.opening));
 }
 
 /** What it takes to record the instrument again if a restore loses it. A void one must not come back in force. */

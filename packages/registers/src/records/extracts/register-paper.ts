@@ -1,6 +1,6 @@
 /** Registers an extract, certificate or credential. Its entry names the record only in a public register. */
-import { encodeHex, type StatementClaims } from "@attestry/core";
-import { withOpening } from "@attestry/core/internal/proofs";
+import { encodeHex, type StatementClaims, sha256 } from "@attestry/core";
+import { authorSubjects, withOpening } from "@attestry/core/internal/proofs";
 import { isPublicRegister, type RecordState, recordSubject } from "@attestry/core/register";
 import type { RegisteredEvent } from "@attestry/notary/internal/access";
 import type { Notary } from "@attestry/notary/internal/notary";
@@ -30,7 +30,7 @@ export async function registerPaper(
 ): Promise<RegisteredPaper> {
   const { rules } = tx.ruleBook.current(register);
   const claims = { ...paperClaims, subject: recordSubject(register, number) };
-  const hidden = isPublicRegister(rules) ? undefined : await hideClaims(tx, claims, file);
+  const hidden = isPublicRegister(rules) ? undefined : await hideClaims(tx, claims, authorSubjects(sha256(file)));
   const { index, leafHash } = await tx.issuer.register(file, { contentType, ...(hidden?.signedClaims ?? claims) });
 
   if (voidedBy !== undefined && isOrderPublic(rules)) {

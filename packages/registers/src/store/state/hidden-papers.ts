@@ -6,7 +6,7 @@
 import { randomBytes } from "node:crypto";
 import { AttestryError, decodeBase64, encodeBase64, encodeHex, type Statement, sha256 } from "@attestry/core";
 import { credentialContentType } from "@attestry/core/credential";
-import { authorSubjects, encodeOpening, type HiddenClaims, openClaims } from "@attestry/core/internal/proofs";
+import { encodeOpening, type HiddenClaims, openClaims } from "@attestry/core/internal/proofs";
 import type { RecordName } from "@attestry/core/map";
 import { closedSubject } from "@attestry/core/register";
 import { decryptWithSecret, type EventKind, encryptWithSecret } from "@attestry/notary/internal/access";
@@ -28,17 +28,20 @@ async function readPaperSecret({ readBlindingSecret }: PaperSources): Promise<st
   return `papers ${encodeHex(secret)}`;
 }
 
-/** Returns the claims to sign in place of these, and the opening for the paper's proof file. */
+/**
+ * Returns the claims to sign in place of these, and the opening for the paper's proof file.
+ * @param publicSubjects for the signed claim `also`
+ */
 export async function hideClaims(
   sources: PaperSources,
   claims: HiddenClaims,
-  file: Uint8Array,
+  publicSubjects: readonly string[],
 ): Promise<{ readonly signedClaims: Omit<EventKind, "contentType">; readonly opening: Uint8Array }> {
   const opening = encodeOpening(new Uint8Array(randomBytes(16)), claims);
   const text = encodeBase64(opening);
   const paddedText = text.padEnd(Math.ceil(text.length / paddedLength) * paddedLength);
   const encrypted = encryptWithSecret(await readPaperSecret(sources), paddedText);
-  const also = [...authorSubjects(sha256(file)), encryptedPrefix + encrypted];
+  const also = [...publicSubjects, encryptedPrefix + encrypted];
   return { signedClaims: { subject: closedSubject, also, hidden: sha256(opening) }, opening };
 }
 
