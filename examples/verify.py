@@ -461,7 +461,6 @@ ALGORITHMS = {-7: 1, -9: 1, -35: 2, -51: 2, -8: 6, -19: 6}  # each with its COSE
 NOT_COVERED: dict[int | str, str] = {  # labels, in any header
     **dict.fromkeys([33, 34], "certificates"),
     **dict.fromkeys(["attestry/extract", -70001, -70006], "extracts from registers"),
-    **dict.fromkeys(["attestry/hidden", -70007], "papers of registers that are not public"),
     **dict.fromkeys(["attestry/recording", "attestry/frames", "attestry/redaction"], "recordings"),
     **dict.fromkeys(["attestry/recording-part", "attestry/frames-part"], "clips"),
     **dict.fromkeys([-65601, -65602, -65603, -65604, -65609], "recordings"),
@@ -469,7 +468,7 @@ NOT_COVERED: dict[int | str, str] = {  # labels, in any header
     -65620: "changes of a log's keys",
     -65621: "renewals",
 }
-UNPROTECTED = ["attestry/later", "attestry/anchors", -65630, -65631, -65640, *NOT_COVERED]
+UNPROTECTED = ["attestry/later", "attestry/anchors", -65630, -65631, -65640, -70007, *NOT_COVERED]
 UNPROTECTED += ["c2sp.org/checkpoint", "c2sp.org/checkpoint-after", "c2sp.org/verifier-keys"]
 SELECTORS = "[\u180b-\u180d\u180f\ufe00-\ufe0f\U000e0100-\U000e01ef]"
 BLANKS = "[\u034f\u115f\u1160\u17b4\u17b5\u2800\u3164\uffa0]|" + SELECTORS  # invisible, though of a visible category
@@ -587,7 +586,7 @@ def leaf_hash(signed: Signed, signature: bytes) -> bytes:
 class Statement(Signed):
     """See "Signed statement"."""
 
-    understood = [1, 4, 15, 258, 259, "attestry/relation", "attestry/after"]
+    understood = [1, 4, 15, 258, 259, "attestry/relation", "attestry/after", "attestry/hidden"]
 
     def __init__(self, data: bytes) -> None:
         super().__init__(data)
@@ -627,6 +626,14 @@ class Proof(Statement):
         attached, quoted = self.unprotected, "c2sp.org/checkpoint-after"
         self.after_note = Note(attached[quoted]) if quoted in attached else None
         require(self.after or not self.after_note, "there is a note, and no checkpoint is quoted")
+        self.is_hidden = "attestry/hidden" in self.protected and -70007 not in attached
+        if -70007 in attached:  # register.md, "Papers of closed registers"
+            opening = typed(attached[-70007], bytes)
+            require(hashlib.sha256(opening).digest() == self.protected.get("attestry/hidden"), "the opening is another's")
+            _, subject, also, extract = typed(read_cbor(opening), list, 4)
+            if extract is not None:
+                raise CannotTell(NOT_COVERED["attestry/extract"])
+            self.sub, self.also = visible(subject, selectors=True), [typed(item, str) for item in typed(also, list)]
         self.receipts = read_receipts(self)
         self.is_too_new |= 394 in attached and not self.receipts
         self.later = list_of(attached["attestry/later"], bytes, 1, 16) if "attestry/later" in attached else []
@@ -1208,7 +1215,7 @@ m 041C 043C 039C 1D0D                                            z 0396 1D22
 n 043F 039D 03B7 0274 0578                                       : 02D0 02F8 0589 05C3 2236 A789
 """
 LATIN = {int(c, 16): to for to, codes in re.findall(r"([a-z:])((?: \w{4})+)", LOOK_ALIKES) for c in codes.split()}
-NOTARY_LABELS = ["attestry/extract", "attestry/also", "attestry/facts", "attestry/map-root"]
+NOTARY_LABELS = ["attestry/extract", "attestry/also", "attestry/hidden", "attestry/facts", "attestry/map-root"]
 NOTARY_SUBJECTS = ["administration", "clock", "current-state", "custody key", "log-keys", "predecessor"]
 NOTARY_SUBJECTS += ["register names", "registers adopted", "registers' secret", "subscriptions sealed"]
 
@@ -1398,7 +1405,7 @@ def standing_of(report: Report, trust: Trust, now: int) -> dict[str, str]:
         return unknown("row" if report.is_row else "not_asked")
     if now - report.current_as_of > (86400 if trust.max_status_age is None else trust.max_status_age):
         return unknown("stale")
-    if report.capacity in ("copy", "unknown"):
+    if report.capacity in ("copy", "unknown") or (proof.is_hidden and proof.content_type == "application/pdf"):
         return unknown("register")
     is_source_open = any(c.name == "source" for c in report.checks) or any(s["state"] != "in_force" for s in sources)
     return unknown("source") if is_source_open else {"state": "in_force"}

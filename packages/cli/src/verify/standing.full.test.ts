@@ -7,7 +7,7 @@ import { spawnSync } from "node:child_process";
 import { join } from "node:path";
 import { test } from "node:test";
 import { inflateSync } from "node:zlib";
-import { decodeUtf8, encodeBase64, encodeHex, sha256 } from "@attestry/core";
+import { decodeUtf8, encodeBase64, encodeHex, parseProofFile, sha256 } from "@attestry/core";
 import type { Standing } from "@attestry/core/client";
 import type { Page } from "playwright-core";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
@@ -237,9 +237,13 @@ test("a paper has one standing, wherever it is checked", { skip: noPlaces }, asy
       assert.equal(JSON.stringify(withPapers).replaceAll("D1", "D3"), JSON.stringify(absent));
     }
     assert.deepEqual((await server.notary.find({ subject: "register:deaths/D1", limit: 100 })).entries, []);
-    const { entries } = await server.notary.find({ subject: "register:*", limit: 1000 });
-    const endings = entries.filter(({ statement }) => statement.relation !== undefined);
-    assert.ok(endings.length > 0);
+    const { bytes } = papers.find(({ name }) => name === "death-revoked.pdf") ?? assert.fail();
+    const { index } = (await server.notary.find({ digest: sha256(bytes), limit: 1 })).entries[0] ?? assert.fail();
+    const endings = parseProofFile(await server.notary.proofFile(index)).later.map((proof) => parseProofFile(proof));
+    assert.deepEqual(
+      endings.map(({ statement }) => statement.subject),
+      ["register:*"],
+    );
     for (const { statement } of endings)
       assert.doesNotMatch(JSON.stringify([statement.also, statement.relation?.reason]), /force:|until:|revoked/);
   });

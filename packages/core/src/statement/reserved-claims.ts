@@ -15,7 +15,7 @@ export const storedFileIssuer = "Stored file (not certified)";
 type ReservedSigner = "notary" | "guard";
 
 const reservedForNotary = {
-  claims: ["extract", "also", "facts", "mapRoot"] as const,
+  claims: ["extract", "also", "hidden", "facts", "mapRoot"] as const,
   subjectPrefixes: ["register:", "Certificate of entry "].map(skeletonOf),
   /**
    * These subjects are compared exactly. No reader mistakes a look-alike for a reserved subject, and offices use
@@ -41,7 +41,10 @@ const reservedForGuard = {
   contentType: "application/vnd.attestry.guard-scan+json",
 };
 
-type ReservedClaims = Pick<StatementClaims, "subject" | "contentType" | "extract" | "also" | "facts" | "mapRoot">;
+type ReservedClaims = Pick<
+  StatementClaims,
+  "subject" | "contentType" | "extract" | "also" | "hidden" | "facts" | "mapRoot"
+>;
 
 /** Who alone may sign these claims, or their look-alikes; undefined if every enrolled issuer may. */
 export function reservedSignerOf(claims: ReservedClaims): ReservedSigner | undefined {
