@@ -16,6 +16,8 @@ import { type Json, type RunningNotary, runJson, type Scope } from "./program.ts
 export interface IssuedDocuments {
   /** Besides these, `gone.txt` is revoked, and `permit-pictures.pdf` is a copy of `closed.pdf` without its seal. */
   readonly genuine: readonly string[];
+  /** Those of them that are papers of a register that is not public, and so hide their claims. */
+  readonly hidden: readonly string[];
   /** Papers of a lien from before a court struck it. Their proofs do not show that. */
   readonly outdated: readonly string[];
   /** Its papers from afterwards. */
@@ -61,6 +63,7 @@ export async function issueDocuments(t: Scope, { url, data }: RunningNotary, hom
   await agency.attestry("trust new --out trust.json");
   return {
     genuine,
+    hidden: genuine.filter((name) => /^(births?|marriages|amended|deaths|licen[cs]es|court-orders)\./.test(name)),
     outdated: lien.before,
     struck: lien.after,
     async revokePermits() {

@@ -45,6 +45,9 @@ for (const publishes of ["records", "proofs"] as const)
     }
     for (const archive of safeReleases.list()) {
       const verdicts = await installVerifier(archive, home)(names, "--server", server.url);
-      assert.deepEqual(verdicts, Object.fromEntries(names.map((name) => [name, "verified"])), basename(archive));
+      // A register of proofs is not public, so its extract has hidden claims, which are too new for them.
+      const extractVerdict = publishes === "records" ? "verified" : "incomplete";
+      const expected = { "image.tif": "verified", "copy.pdf": "verified", "extract.pdf": extractVerdict };
+      assert.deepEqual(verdicts, expected, basename(archive));
     }
   });

@@ -32,7 +32,7 @@ test("released verifiers give today's documents their verdict, with today's trus
   await buildIfNeeded(); // a court package has the verifying page
   const home = temporaryHome(t);
   const notary = await startNotary(t, home, ["--no-ledger"]);
-  const { genuine, outdated, struck, revokePermits } = await issueDocuments(t, notary, home);
+  const { genuine, hidden, outdated, struck, revokePermits } = await issueDocuments(t, notary, home);
   const verifiers = safeReleases.list().map((archive) => [basename(archive), installVerifier(archive, home)] as const);
   const expect = async (expected: Verdicts, ...options: string[]): Promise<void> => {
     for (const [name, verify] of verifiers) {
@@ -42,6 +42,8 @@ test("released verifiers give today's documents their verdict, with today's trus
   };
   const expected = {
     ...each(genuine, "verified"),
+    ...each(hidden, "incomplete"), // hidden claims are too new for them
+    "birth.sd-jwt": "untrusted", // they require a credential's entry to name its record
     ...each(struck, "revoked"),
     "gone.txt": "revoked",
     "permit-pictures.pdf": "verified",
