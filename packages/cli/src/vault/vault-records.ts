@@ -121,8 +121,9 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   }
 
   const { size } = statSync(out);
+  const uncheckedText = `${out} is saved, but whether it is in force could not be checked. Run attestry verify on it.`;
   const report = await judgeObject(object, options).catch((error: unknown) => {
-    output.note(`${sanitize(out)} is saved, but whether it is in force could not be checked.`);
+    output.note(sanitize(uncheckedText));
     throw error;
   });
   const { verdict, standing, isReliable } = report;
@@ -136,7 +137,10 @@ export async function exportRecord(options: VaultOptions, ref: string, output: O
   if (object.hasRedactedCopy) output.note("This is an unredacted original. A redacted copy was made of it.");
   if (object.newerCopy)
     output.note(`There is a newer redacted copy of the same original: ${sanitize(object.newerCopy)}`);
-  return exitCodeOf(report, "reliable");
+
+  const exitCode = exitCodeOf(report, "reliable");
+  if (exitCode === 3) throw new AttestryError("UNAVAILABLE_SERVER", uncheckedText);
+  return exitCode;
 }
 
 /**
