@@ -198,8 +198,11 @@ async function checkEarlierManifest(
   if (obstacle !== undefined && reason === undefined)
     throw manifestError(file, `was not replaced: ${obstacle}. If that is intended, add --reason WHY.`);
   if (statement?.contentType !== manifestContentType || entry === undefined) return {};
-  const relation = { kind: "supersedes", target: entry.leafHash, reason: reason ?? "files were added" } as const;
-  return { relation, ...(statement.subject !== defaultSubject(statement.digest) && { subject: statement.subject }) };
+
+  const number = statement.subject === defaultSubject(statement.digest) ? {} : { subject: statement.subject };
+  // An entry ends only once. A folder has an ended manifest after a restore from its backup, or an interrupted run.
+  if (verdict === "superseded" || verdict === "revoked") return number;
+  return { ...number, relation: { kind: "supersedes", target: entry.leafHash, reason: reason ?? "files were added" } };
 }
 
 function describeObstacle(report: ManifestReport | undefined, isSameIssuer: boolean): string | undefined {

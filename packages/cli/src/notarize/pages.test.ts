@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { test } from "node:test";
 import { testPdf } from "../../../core/test-kit/pdf.ts";
@@ -86,6 +86,22 @@ test("a proof that another run has written meanwhile, for a file of the same nam
   const registration = { index: 1, proof: Buffer.from("the other proof") };
   const outcome = writeProof(file, dirname(proofPath), digest, registration, { keepsOtherProof: true });
   assert.deepEqual([outcome.status, readFileSync(proofPath)], ["failed", proof]);
+});
+
+test("a folder whose manifest was replaced or revoked gets a new one with --reason", async () => {
+  write("case/a.txt");
+  await count("notarize", "case", "--manifest");
+  cpSync(join(home, "case"), join(home, "restored"), { recursive: true });
+  write("case/b.txt");
+  await count("notarize", "case", "--manifest");
+  await count("revoke", "case/attestry-manifest.txt", "--reason", "incomplete");
+
+  for (const folder of ["restored", "case"]) {
+    write(`${folder}/c.txt`);
+    const results = await count("notarize", folder, "--manifest", "--reason", "a new start");
+    assert.equal(results["notarized"], 2, `${folder}: ${JSON.stringify(results)}`);
+    assert.equal((await runJson(["verify", folder, ...notaryArgs], { home })).code, 0);
+  }
 });
 
 test("the manifest of another folder that shares --out is not replaced", async () => {
