@@ -6,7 +6,7 @@ import { type AttestryError, equalBytes, parseProofFile } from "@attestry/core";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { readProof } from "../files/read-proof.ts";
 import { saveCopy, writeFileAtomic } from "../files/write-file.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
+import { type Output, quotePath, sanitize } from "../terminal/output.ts";
 
 export interface RecorderReporter {
   onProof(recording: FinishedRecording): void;
@@ -52,8 +52,9 @@ export function createRecorderReporter(output: Output): RecorderReporter {
     onWithdrawn({ path, proof }, { code, message }) {
       pending.delete(proof);
       withdrawnCount += 1;
-      const nextStep = "The file is kept. To put it back in force, run: attestry notarize FILE --revive";
-      output.line(`${output.style("red", "✗")} ${sanitize(`${path}: ${message}`)} ${nextStep}`);
+      const revive = `attestry notarize ${quotePath(path)} --revive`;
+      const nextStep = `The file is kept. To record it anyway, delete ${proof}, run ${revive} with the same key, and record the file again.`;
+      output.line(`${output.style("red", "✗")} ${sanitize(`${path}: ${message} ${nextStep}`)}`);
       output.printJson({ recording: path, proof, status: "withdrawn", error: { code, message } });
     },
     countWithdrawn: () => withdrawnCount,

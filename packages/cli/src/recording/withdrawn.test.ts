@@ -1,5 +1,5 @@
 import assert from "node:assert/strict";
-import { existsSync, writeFileSync } from "node:fs";
+import { existsSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { run, runJson, startSuite } from "../../test-kit/program.ts";
@@ -23,4 +23,11 @@ test("recording a revoked file does not put it back in force, and does not hold 
   assert.notEqual((await attestry("verify", "permit.txt", "--proof", "proofs/permit.txt.proof")).code, 0);
 
   assert.equal((await record("next.txt")).code, 0);
+  assert.equal((await record("permit.txt")).code, 1, "a second attempt does not pass for success");
+
+  assert.match(refused.stdout, /delete \S+permit\.txt\.proof, run attestry notarize \S+permit\.txt --revive/);
+  rmSync(join(home, "proofs/permit.txt.proof"));
+  await attestry("notarize", "permit.txt", "--revive");
+  await record("permit.txt");
+  assert.equal((await attestry("verify", "permit.txt", "--proof", "proofs/permit.txt.proof")).code, 0);
 });
