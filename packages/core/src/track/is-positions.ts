@@ -13,14 +13,19 @@ import type { TrackPoint } from "./track-types.ts";
 
 /** The fields of GPX and GeoJSON that may have words. Descriptions and comments are not among them. */
 const wordFields = /^(?:\w+:)?(?:name|type|text|sym|src|fix|DisplayColor)$/;
-/** The columns in which a vehicle writes its name, its state and its warnings. */
-const wordColumns = /vehicle|unit|device|drone|mode|state|status|fix|warning|^message$/i;
+/** The columns in which a vehicle writes its name, its state and its warnings. The title must end so: "Statement" is none. */
+const wordColumns =
+  /^message$|(?:vehicle|unit|device|drone|plane|aircraft|serial|model?|state|status|fix|warnings?|app.tip)[ _]?(?:id|name|type|number|no)?\W*$/i;
+/** Airdata writes its offer into each column that a customer's plan lacks. */
+const machineWords = /true|false|null|nan|utc|gmt|mph|^Available with [\w ]{1,20} subscription$/gi;
+/** The short names of months, days and zones may stand around a time of day. */
+const dateAndTime = /^(?!.*\p{L}{4}).{0,20}\d:\d\d:\d\d.{0,16}$/u;
 const maxNameLength = 80;
 /** A log that lost power ends within a packet, and MAVLink's longest has this many bytes with its time. */
 const maxCutPacketBytes = 288;
 
 /** Numbers, times and units are no words. */
-const hasWords = (text: string): boolean => /\p{L}{3}/u.test(text.replace(/true|false|null|nan|utc|gmt/gi, ""));
+const hasWords = (text: string): boolean => /\p{L}{3}/u.test(text.replace(machineWords, "")) && !dateAndTime.test(text);
 
 function hasPosition(points: Iterable<TrackPoint>): boolean {
   return Iterator.from(points).some(
@@ -86,7 +91,7 @@ function isPlainJson(field: string, value: unknown, depth: number): boolean {
 
 /** The sentences of a GPS receiver (NMEA 0183), as dashboard cameras write them. */
 function isNmea(text: string): boolean {
-  const sentence = /^\$[A-Z]{4,7}(?:,(?:[\d.+-]{1,20}|[A-Z]{0,4})){1,40}(?:\*[\dA-F]{0,2})?$/;
+  const sentence = /^\$[A-Z]{4,8}(?:,(?:[\d.+-]{1,20}|[A-Z]{0,4})){1,40}(?:\*[\dA-F]{0,2})?$/;
   return /,[NS],[\d.]{1,20},[EW]/.test(text) && text.split(/[\r\n]+/).every((line) => sentence.test(line));
 }
 

@@ -26,7 +26,7 @@ export interface RouteFile {
 const logExtensions = ["tlog", "TLOG", "klv", "KLV"];
 /** The sidecars that may have positions. Reading one is recorded, so thumbnails and the like are not tried. */
 const sidecarPattern = /\.(srt|ass|ssa|gpx|geojson|csv|tsv|txt|tlog|klv)$/i;
-const caseLogExtensions = [".tlog", ".csv"];
+const caseLogExtensions = [".tlog", ".csv", ".gpx"];
 const maxLogsOfCase = 50;
 /** A video may begin this long before its flight log, while the drone has no position yet. */
 const maxLeadSeconds = 300;
