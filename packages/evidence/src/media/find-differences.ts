@@ -5,6 +5,7 @@ import { type Canvas, createCanvas, type Plane } from "./paint.ts";
 import { type DecodedPicture, decodePictures } from "./picture-codec.ts";
 import type { ProbedTrack } from "./probe.ts";
 import { sampleFormatOf } from "./sound-codec.ts";
+import { shownSizeOf } from "./track-source.ts";
 
 export interface ComparedTrack extends DecodeSource {
   readonly probed: ProbedTrack;
@@ -27,6 +28,11 @@ const blockLimits = [
   { side: 8, noise: 12, contrastShare: 0.4 },
   { side: 16, noise: 6, contrastShare: 0.15 },
 ] as const;
+/**
+ * A blurred face in a dark picture differs less than a noisy picture that was encoded again. But encoders keep a block's
+ * shape, which is the mean brightness of each of its cells, and a blur does not.
+ */
+const shapeLimit = { side: 16, cellSide: 4, noise: 2.5, contrastShare: 0.3 } as const;
 /** An edit with another frame rate shows a picture up to this many seconds early or late. */
 const maxPictureShift = 0.045;
 
@@ -45,7 +51,7 @@ export function findDifferences(pair: TrackPair): Promise<RecordingSpan[]> {
 }
 
 async function findPictureDifferences({ original, edited, seconds }: TrackPair): Promise<RecordingSpan[]> {
-  const { width = 1, height = 1 } = original.probed;
+  const { width, height } = shownSizeOf(original.probed);
   const scale = Math.min(1, maxSide / Math.max(width, height));
   const canvas = createCanvas("yuv420p", Math.ceil(width * scale), Math.ceil(height * scale));
   async function* decode(track: ComparedTrack): AsyncGenerator<DecodedPicture> {
@@ -75,7 +81,41 @@ async function findPictureDifferences({ original, edited, seconds }: TrackPair):
 }
 
 function isSamePicture({ planes }: Canvas, original: Uint8Array, edited: Uint8Array): boolean {
-  return !planes.some((plane) => blockLimits.some((limit) => hasChangedBlock(plane, limit, [original, edited])));
+  const isChanged = (plane: Plane): boolean =>
+    blockLimits.some((limit) => hasChangedBlock(plane, limit, [original, edited]));
+  return !planes.some(isChanged) && !hasChangedShape(planes[0] as Plane, [original, edited]);
+}
+
+function hasChangedShape({ width, height }: Plane, [original, edited]: readonly [Uint8Array, Uint8Array]): boolean {
+  const { side, noise, contrastShare } = shapeLimit;
+  for (let top = 0; top + side <= height; top += side) {
+    for (let left = 0; left + side <= width; left += side) {
+      const shape = readShape(original, top * width + left, width);
+      const change = readShape(edited, top * width + left, width).map((mean, cell) => mean - (shape[cell] as number));
+      if (deviationOf(change) > noise + contrastShare * deviationOf(shape)) return true;
+    }
+  }
+  return false;
+}
+
+/** The mean of each cell in the block that begins at `start`. */
+function readShape(pixels: Uint8Array, start: number, width: number): number[] {
+  const { side, cellSide } = shapeLimit;
+  const means: number[] = [];
+  for (let top = start; top < start + side * width; top += cellSide * width) {
+    for (let corner = top; corner < top + side; corner += cellSide) {
+      let sum = 0;
+      for (let row = corner; row < corner + cellSide * width; row += width)
+        for (let index = row; index < row + cellSide; index++) sum += pixels[index] as number;
+      means.push(sum / cellSide ** 2);
+    }
+  }
+  return means;
+}
+
+function deviationOf(values: readonly number[]): number {
+  const mean = values.reduce((sum, value) => sum + value) / values.length;
+  return Math.sqrt(values.reduce((sum, value) => sum + (value - mean) ** 2, 0) / values.length);
 }
 
 function hasChangedBlock(

@@ -131,10 +131,9 @@ function decodeOptionsOf(file: MediaFile, track: FileTrack, { signal, onProgress
 
 export function openFilePicture(file: MediaFile, track: FileTrack, reading: TrackReading): PictureSource {
   const { probed } = track;
-  const rotation = probed.side_data_list?.find((sideData) => sideData.rotation !== undefined)?.rotation ?? 0;
   return {
     probed,
-    ...shownSizeOf(probed, rotation),
+    ...shownSizeOf(probed),
     decode: (canvas) => decodePictures(decodeOptionsOf(file, track, reading), canvas),
   };
 }

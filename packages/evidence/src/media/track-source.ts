@@ -24,7 +24,10 @@ export interface SoundSource {
 const maxStartSeconds = 0.1;
 
 /** @param rotation degrees */
-export function shownSizeOf(track: ProbedTrack, rotation: number): Pick<PictureSource, "width" | "height"> {
+export function shownSizeOf(
+  track: ProbedTrack,
+  rotation: number = track.side_data_list?.find((sideData) => sideData.rotation !== undefined)?.rotation ?? 0,
+): Pick<PictureSource, "width" | "height"> {
   const { width = 0, height = 0, sample_aspect_ratio: aspect = "1:1" } = track;
   const [across = 1, down = 1] = aspect.split(":").map(Number);
   const shownWidth = width * (across / down || 1);

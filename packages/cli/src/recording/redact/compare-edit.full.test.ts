@@ -43,9 +43,12 @@ describe("another editor's video", { skip: withoutFfmpeg }, () => {
     ];
     const flags = ["-movflags", "frag_keyframe+delay_moov+default_base_moof+separate_moof"];
     ffmpeg(...inputs, "-g", "5", "-preset", "ultrafast", at("cam.mp4"));
+    const faintSquares = "color=s=96x96:r=5:d=9,geq='30+10*mod(floor(X/8)+floor(Y/8),2)':128:128";
+    ffmpeg("-f", "lavfi", "-i", faintSquares, "-g", "5", "-crf", "12", at("night.mp4"));
     ffmpeg("-i", at("cam.mp4"), "-c", "copy", ...flags, at("apart.mp4"));
     for (const args of [
       ["record", "cam.mp4", "--name", "unit-2", "--out", home],
+      ["record", "night.mp4", "--name", "unit-2", "--out", home],
       ["record", "apart.mp4", "--name", "unit-2", "--out", home, "--channels"],
       ["clip", "cam.mp4", "--from", "4s", "--out", "part.mp4"],
     ]) {
@@ -59,6 +62,12 @@ describe("another editor's video", { skip: withoutFfmpeg }, () => {
   const refusals: Record<string, readonly [edit: string[], clip: string[], message: RegExp, source?: string]> = {
     "a second range": [["-vf", `${first},${black(5, 7)}`], blur, /add --blur 5s-7\.2s\./],
     "a small box in one picture": [["-vf", `${first},${black(6, 6.1, "200:20:10:10")}`], blur, /add --blur 6s-6\.2s\./],
+    "a blurred place in a dark picture": [
+      ["-vf", "drawbox=c=white:t=fill:enable='between(t,1,2)',gblur=8:enable='between(t,5,6)'"],
+      blur,
+      /add --blur 5s-6\.2s\./,
+      "night.mp4",
+    ],
     "muted sound": [["-vf", first, "-af", silent(5, 5.5)], blur, /add --mute 5(\.1)?s-5\.[56]s\./],
     "a beep over a word": [
       ["-vf", first, "-af", "aeval='if(between(t,5,6),0.25*sin(6283*t),val(0))':c=same"],

@@ -175,6 +175,6 @@ function createUnnamedChangeError(
   const step = isChannelUnnamed ? "add those channels to --changed" : `add ${[...options].join(" ")}`;
   return new AttestryError(
     "USAGE_FILE",
-    `${editedPath} does not show this recording unchanged outside what you named. It differs in ${places.join("; ")}${more}. The release would have the original there, so nothing was written. If you changed that, ${step}. Otherwise save the edit in high quality, with the recording's beginning and frame rate, and without cuts.`,
+    `${editedPath} does not show this recording unchanged outside what you named. It differs in ${places.join("; ")}${more}. The release would have the original there, so nothing was written. If you changed that, ${step}. Otherwise save the edit in high quality, with the recording's beginning, size and frame rate, and without cuts. Or name no seconds: each changed track is then taken whole from your edit.`,
   );
 }
