@@ -2,15 +2,15 @@
 import { isAttestryError } from "@attestry/core";
 import { createPdfReader, isReference, type PdfReader, pagesOf } from "@attestry/core/internal/pdf";
 import { findPlaceholder } from "../pades/pdf/find-placeholder.ts";
-import { loadPage, saveDocument, withDocument } from "../scan/pdfium.ts";
+import { checkPageExists, saveDocument, withDocument } from "../scan/pdfium.ts";
 import { createScanError } from "../scan/scan-error.ts";
 import { listOf, memberOf, readContent } from "./source-pdf.ts";
 
-/** Loads every page, and returns their number. @throws MALFORMED_REQUEST */
+/** Checks every page, and returns their number. @throws MALFORMED_REQUEST */
 export function countPages(pdf: Uint8Array): Promise<number> {
   return withDocument(pdf, (document) => {
     const count = document.getPageCount();
-    for (let index = 0; index < count; index++) loadPage(document, index).close();
+    for (let index = 0; index < count; index++) checkPageExists(document, index);
 
     try {
       const source = createPdfReader(saveDocument(document));

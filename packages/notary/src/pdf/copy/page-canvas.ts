@@ -29,10 +29,15 @@ export function multiply([a = 1, b = 0, c = 0, d = 1, e = 0, f = 0]: Matrix, out
 
 /** Widens the box to take in the points, which are given as x and y in turn. */
 export function extendBox(box: Box, points: readonly number[], matrix: Matrix): Box {
+  const [a = 1, b = 0, c = 0, d = 1, e = 0, f = 0] = matrix;
   let [left, bottom, right, top] = box;
   for (let index = 0; index + 1 < points.length; index += 2) {
-    const [, , , , x = 0, y = 0] = multiply([0, 0, 0, 0, ...points.slice(index, index + 2)], matrix);
-    [left, bottom, right, top] = [Math.min(left, x), Math.min(bottom, y), Math.max(right, x), Math.max(top, y)];
+    const x = points[index] as number;
+    const y = points[index + 1] as number;
+    left = Math.min(left, a * x + c * y + e);
+    right = Math.max(right, a * x + c * y + e);
+    bottom = Math.min(bottom, b * x + d * y + f);
+    top = Math.max(top, b * x + d * y + f);
   }
   return [left, bottom, right, top];
 }

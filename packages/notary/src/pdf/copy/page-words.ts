@@ -22,6 +22,9 @@ export interface Letter {
   readonly isTested: boolean;
 }
 
+/** What the letters of one text object share. */
+type TextStyle = Pick<Letter, "angle" | "isPainted"> & { readonly isLevel: boolean };
+
 export interface PageObjects {
   /** PDFium's handles. */
   readonly texts: readonly number[];
@@ -70,8 +73,9 @@ export function readWords(page: number, texts: readonly number[]): { words: Lett
 
   const textPage = call("FPDFText_LoadPage", page);
   const words: Letter[][] = [[]];
+  const styles = new Map<number, TextStyle>();
   for (let index = 0, count = call("FPDFText_CountChars", textPage); index < count; index++) {
-    const letter = readLetter(textPage, index);
+    const letter = readLetter(textPage, index, styles);
     const word = words.at(-1) as Letter[];
     const previous = word.at(-1);
     if (letter === undefined) words.push([]);
@@ -80,8 +84,7 @@ export function readWords(page: number, texts: readonly number[]): { words: Lett
   }
   call("FPDFText_ClosePage", textPage);
 
-  const read = new Set(words.flat().map(({ object }) => object));
-  const hasStrayText = texts.some((object) => !read.has(object) && areaScaleOf(object) < 1e-8);
+  const hasStrayText = texts.some((object) => !styles.has(object) && areaScaleOf(object) < 1e-8);
   return { words: words.filter((word) => word.length > 0), hasStrayText };
 }
 
@@ -90,11 +93,16 @@ function continuesWord(previous: Letter, letter: Letter): boolean {
   return letter.isPainted === previous.isPainted && distance <= 2 * letter.size;
 }
 
-/** Undefined for white space. */
-function readLetter(textPage: number, index: number): Letter | undefined {
+function readStyle(textPage: number, index: number, object: number): TextStyle {
+  const [a = 1, b = 0] = readFloats(6, (at) => call("FPDFText_GetMatrix", textPage, index, at));
+  return { angle: Math.atan2(b, a), isLevel: Math.abs(a) >= Math.abs(b), isPainted: isPaintedText(object) };
+}
+
+/** Undefined for white space. @param styles by text object; it gets the style of this letter's object */
+function readLetter(textPage: number, index: number, styles: Map<number, TextStyle>): Letter | undefined {
   const code = call("FPDFText_GetUnicode", textPage, index);
-  const text =
-    call("FPDFText_IsHyphen", textPage, index) === 1 ? "-" : String.fromCodePoint(Math.min(code >>> 0, 0x10ffff));
+  const isHyphen = code < 0x20 && call("FPDFText_IsHyphen", textPage, index) === 1;
+  const text = isHyphen ? "-" : String.fromCodePoint(Math.min(code >>> 0, 0x10ffff));
   const object = call("FPDFText_GetTextObject", textPage, index);
   if (object === 0 || /\s/.test(text)) return undefined;
 
@@ -102,21 +110,19 @@ function readLetter(textPage: number, index: number): Letter | undefined {
     call("FPDFText_GetCharBox", textPage, index, at, at + 8, at + 16, at + 24),
   );
   const [x1 = 0, y2 = 0, x2 = 0, y1 = 0] = readFloats(4, (at) => call("FPDFText_GetLooseCharBox", textPage, index, at));
-  const [a = 1, b = 0] = readFloats(6, (at) => call("FPDFText_GetMatrix", textPage, index, at));
+  const { angle, isLevel, isPainted } = styles.getOrInsertComputed(object, () => readStyle(textPage, index, object));
   const hasStrokes = right - left > 0.05 && top - bottom > 0.05;
   const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && isEmbedded(object);
-  const [xMargin, yMargin] = [right - left, top - bottom].map((side) => (side < thinStroke ? thinStroke / 2 : 0)) as [
-    number,
-    number,
-  ];
+  const xMargin = right - left < thinStroke ? thinStroke / 2 : 0;
+  const yMargin = top - bottom < thinStroke ? thinStroke / 2 : 0;
   return {
     text,
     object,
     box: [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin],
     cell: [x1, y1, x2, y2],
-    size: Math.abs(a) >= Math.abs(b) ? y2 - y1 : x2 - x1,
-    angle: Math.atan2(b, a),
-    isPainted: isPaintedText(object),
+    size: isLevel ? y2 - y1 : x2 - x1,
+    angle,
+    isPainted,
     isTested: isBlankGlyph || (hasStrokes && !/\p{P}/u.test(text)),
   };
 }
@@ -127,10 +133,10 @@ const isEmbedded = (object: number): boolean =>
 /** Its letters are in the order in which they stand on the line, as readers expect of a script that runs leftward too. */
 export function toPlacedWord(word: readonly Letter[]): PlacedWord {
   const angle = word[0]?.angle ?? 0;
-  const [cos, sin] = [Math.cos(angle), Math.sin(angle)];
-  const alongLine = (corners: readonly number[]): Box => extendBox(emptyBox, corners, [cos, -sin, sin, cos]);
-  const isLeftward = word.some(({ text }) => /[\p{sc=Arabic}\p{sc=Hebrew}]/u.test(text));
-  const letters = isLeftward ? word.toSorted((a, b) => alongLine(a.cell)[0] - alongLine(b.cell)[0]) : word;
-  const box = alongLine(word.flatMap(({ cell }) => cornersOf(cell)));
+  const turn = [Math.cos(angle), -Math.sin(angle), Math.sin(angle), Math.cos(angle)];
+  const startOf = ({ cell }: Letter): number => extendBox(emptyBox, cell, turn)[0];
+  const isLeftward = word.some(({ text }) => text > "\u0590" && /[\p{sc=Arabic}\p{sc=Hebrew}]/u.test(text));
+  const letters = isLeftward ? word.toSorted((a, b) => startOf(a) - startOf(b)) : word;
+  const box = word.reduce((around, { cell }) => extendBox(around, cornersOf(cell), turn), emptyBox);
   return { text: letters.map(({ text }) => text).join(""), angle, box };
 }

@@ -148,15 +148,16 @@ function somePixel(
   inset: number,
   test: (at: number) => boolean,
 ): boolean {
-  const [xInset, yInset] = [inset * (area[2] - area[0]), inset * (area[3] - area[1])];
-  const columnOf = (x: number): number => ((x - box[0]) / (box[2] - box[0])) * width;
-  const rowOf = (y: number): number => ((box[3] - y) / (box[3] - box[1])) * height;
-  const [left, right] = [
-    Math.max(0, Math.floor(columnOf(area[0] + xInset))),
-    Math.min(width, columnOf(area[2] - xInset)),
-  ];
-  const bottom = Math.min(height, rowOf(area[1] + yInset));
-  for (let row = Math.max(0, Math.floor(rowOf(area[3] - yInset))); row < bottom; row++)
+  const xInset = inset * (area[2] - area[0]);
+  const yInset = inset * (area[3] - area[1]);
+  const xScale = width / (box[2] - box[0]);
+  const yScale = height / (box[3] - box[1]);
+  const left = Math.max(0, Math.floor((area[0] + xInset - box[0]) * xScale));
+  const right = Math.min(width, (area[2] - xInset - box[0]) * xScale);
+  const top = Math.max(0, Math.floor((box[3] - area[3] + yInset) * yScale));
+  const bottom = Math.min(height, (box[3] - area[1] - yInset) * yScale);
+
+  for (let row = top; row < bottom; row++)
     for (let column = left; column < right; column++) if (test(row * width + column)) return true;
   return false;
 }
@@ -165,19 +166,17 @@ function somePixel(
 function assignRounds(letters: readonly Letter[], page: Rendering): Map<number, Letter[][]> {
   /** For each pixel, one bit for each round that has a letter there. */
   const roundBits = new Uint8Array(page.data.length);
-  const listPixels = ({ box }: Letter, inset: number): number[] => {
-    const pixels: number[] = [];
-    somePixel(page, box, inset, (at) => pixels.push(at) === 0);
-    return pixels;
+  const mark = (at: number, bit: number): boolean => {
+    roundBits[at] = (roundBits[at] as number) | bit;
+    return false;
   };
 
   return Map.groupBy(Map.groupBy(letters, ({ object }) => object).values(), (own) => {
-    let taken = 0;
-    for (const letter of own) for (const at of listPixels(letter, 0.3)) taken |= roundBits[at] as number;
     let round = 0;
-    while (round < maxRounds && taken & (1 << round)) round++;
-    for (const letter of own)
-      for (const at of listPixels(letter, 0)) roundBits[at] = (roundBits[at] as number) | (1 << round);
+    const isTaken = (at: number): boolean => ((roundBits[at] as number) & (1 << round)) !== 0;
+    while (round < maxRounds && own.some(({ box }) => somePixel(page, box, 0.3, isTaken))) round++;
+
+    for (const { box } of own) somePixel(page, box, 0, (at) => mark(at, 1 << round));
     return round;
   });
 }

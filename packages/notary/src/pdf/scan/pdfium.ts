@@ -3,12 +3,15 @@ import { readFileSync } from "node:fs";
 import { type PDFiumDocument, PDFiumLibrary, type PDFiumPage } from "@hyzyla/pdfium";
 import { createScanError, maxScanPages } from "./scan-error.ts";
 
+type NativeFunction = (...args: number[]) => number;
+
 interface PdfiumModule {
   readonly HEAPU8: Uint8Array;
-  readonly wasmExports: { malloc(size: number): number };
-  addFunction(callback: (...args: number[]) => number, signature: string): number;
+  readonly HEAPF32: Float32Array;
+  readonly HEAPF64: Float64Array;
+  readonly wasmExports: Readonly<Record<string, NativeFunction>>;
+  addFunction(callback: NativeFunction, signature: string): number;
   removeFunction(pointer: number): void;
-  readonly [name: `_${string}`]: (...args: number[]) => number;
 }
 
 /** Named here, so that it is packed. */
@@ -21,7 +24,7 @@ let scratch: number;
 async function loadLibrary(): Promise<PDFiumLibrary> {
   const loaded = await PDFiumLibrary.init({ wasmBinary: readFileSync(wasmUrl) });
   pdfium = loaded["module"];
-  scratch = pdfium.wasmExports.malloc(64);
+  scratch = call("malloc", 64);
   return loaded;
 }
 
@@ -43,6 +46,12 @@ export async function withDocument<T>(pdf: Uint8Array, use: (document: PDFiumDoc
 
 export const handleOf = (page: PDFiumPage): number => page["pageIdx"];
 
+/** PDFium loads any page that passes, whatever its content. @param index from 0 @throws MALFORMED_REQUEST */
+export function checkPageExists(document: PDFiumDocument, index: number): void {
+  const size = readFloats(2, (at) => call("FPDF_GetPageSizeByIndexF", document["documentIdx"], index, at));
+  if (!size.every((side) => side >= 1)) throw createScanError("damaged");
+}
+
 /** @param index from 0 @throws MALFORMED_REQUEST */
 export function loadPage(document: PDFiumDocument, index: number): PDFiumPage {
   const page = document.getPage(index);
@@ -53,21 +62,24 @@ export function loadPage(document: PDFiumDocument, index: number): PDFiumPage {
 
 /** Calls a function of PDFium's public headers. Only for use within `withDocument`. */
 export function call(name: string, ...args: number[]): number {
-  return (pdfium[`_${name}`] as PdfiumModule["_"])(...args);
+  return (pdfium.wasmExports[name] as NativeFunction)(...args);
 }
 
-/** Returns the numbers that a call writes to the address that it is given. */
-export function readFloats(count: number, write: (address: number) => unknown): number[] {
-  pdfium.HEAPU8.fill(0, scratch, scratch + 4 * count);
-  write(scratch);
-  return [...new Float32Array(pdfium.HEAPU8.buffer, scratch, count)];
+/** Returns the numbers that a call writes to the address that it is given. They are zeros if the call answers false. */
+export function readFloats(count: number, write: (address: number) => number): number[] {
+  return readScratch(write(scratch) ? pdfium.HEAPF32 : undefined, scratch / 4, count);
 }
 
 /** As `readFloats`. */
-export function readDoubles(count: number, write: (address: number) => unknown): number[] {
-  pdfium.HEAPU8.fill(0, scratch, scratch + 8 * count);
-  write(scratch);
-  return [...new Float64Array(pdfium.HEAPU8.buffer, scratch, count)];
+export function readDoubles(count: number, write: (address: number) => number): number[] {
+  return readScratch(write(scratch) ? pdfium.HEAPF64 : undefined, scratch / 8, count);
+}
+
+/** It runs several times for each letter, and a loop is much faster than spreading a typed array. */
+function readScratch(heap: ArrayLike<number> | undefined, first: number, count: number): number[] {
+  const numbers: number[] = [];
+  for (let index = 0; index < count; index++) numbers.push(heap?.[first + index] ?? 0);
+  return numbers;
 }
 
 /** The address of a short ASCII string, until the next call of this module. */

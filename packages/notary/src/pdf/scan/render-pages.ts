@@ -11,6 +11,9 @@ interface RenderedPage extends Pick<PicturePage, "width" | "height"> {
   readonly grey: Uint8Array;
 }
 
+/** Four bytes of 255, as a signed number. */
+const opaqueWhite = -1;
+
 /** A large page gets fewer dots to the inch, so that it has no more pixels than four letter-size pages. */
 async function renderInColor(document: PDFiumDocument, index: number, dpi: number) {
   const page = loadPage(document, index);
@@ -76,26 +79,38 @@ export function renderPagePng(pdf: Uint8Array, page: number, turns = 0): Promise
 export function drawPage(pdf: Uint8Array, page: number): Promise<PdfImage> {
   return withDocument(pdf, async (document) => {
     const { columns, rows, data } = await renderInColor(document, page - 1, 200);
-    let hasColor = false;
-    for (let at = 0; at < data.length && !hasColor; at += 4)
-      hasColor =
-        Math.abs((data[at] as number) - (data[at + 1] as number)) +
-          Math.abs((data[at + 1] as number) - (data[at + 2] as number)) >
-        40;
+    const isColored = hasColor(data);
+    const samples = packShades(data, { columns, rows, components: isColored ? 3 : 1 });
 
-    const components = hasColor ? 3 : 1;
-    const rowBytes = Math.ceil((columns * components) / 2);
-    const samples = new Uint8Array(rowBytes * rows);
-    for (let row = 0; row < rows; row++)
-      for (let column = 0, half = 2 * row * rowBytes; column < columns; column++)
-        for (let component = 0; component < components; component++, half++) {
-          const shade = (((data[4 * (row * columns + column) + component] as number) + 8) / 17) | 0;
-          samples[half >> 1] = (samples[half >> 1] as number) | (half & 1 ? shade : shade << 4);
-        }
-
-    const encoding = { Filter: "FlateDecode", BitsPerComponent: 4, ColorSpace: hasColor ? "DeviceRGB" : "DeviceGray" };
+    const encoding = { Filter: "FlateDecode", BitsPerComponent: 4, ColorSpace: isColored ? "DeviceRGB" : "DeviceGray" };
     return { width: columns, height: rows, encoding, data: deflateSync(samples) };
   });
+}
+
+function hasColor(rgba: Uint8Array): boolean {
+  for (let at = 0; at < rgba.length; at += 4) {
+    const green = rgba[at + 1] as number;
+    if (Math.abs((rgba[at] as number) - green) + Math.abs(green - (rgba[at + 2] as number)) > 40) return true;
+  }
+  return false;
+}
+
+/** Two samples to a byte. The page starts out white, so only the other pixels are written. */
+function packShades(rgba: Uint8Array, size: Record<"columns" | "rows" | "components", number>): Uint8Array {
+  const { columns, rows, components } = size;
+  const pixels = new Int32Array(rgba.buffer, rgba.byteOffset, columns * rows);
+  const rowBytes = Math.ceil((columns * components) / 2);
+  const samples = new Uint8Array(rowBytes * rows).fill(0xff);
+  for (let row = 0, pixel = 0; row < rows; row++)
+    for (let column = 0; column < columns; column++, pixel++) {
+      if (pixels[pixel] === opaqueWhite) continue;
+      for (let component = 0; component < components; component++) {
+        const half = 2 * row * rowBytes + column * components + component;
+        const darkness = 15 - ((((rgba[4 * pixel + component] as number) + 8) / 17) | 0);
+        samples[half >> 1] = (samples[half >> 1] as number) - (half & 1 ? darkness : darkness << 4);
+      }
+    }
+  return samples;
 }
 
 /** Pixels by which a black area is widened, since smoothing spreads what is under it. */
