@@ -71,6 +71,7 @@ const layers = "/OCProperties<</OCGs[6 0 R]/D<</OFF[6 0 R]>>>>";
 /** Its pixels are the marker's bytes. */
 const grayHead = `/Subtype/Image/Width ${marker.length}/Height 1/BitsPerComponent 8/ColorSpace/DeviceGray`;
 const [secretPicture, plainPixels] = [compressed(grayHead, marker), "x".repeat(marker.length)];
+const bilevelHead = "/Subtype/Image/Width 8/Height 8/BitsPerComponent 1/ColorSpace/DeviceGray";
 const drawPicture = "q 120 0 0 20 72 500 cm /P Do Q";
 const pictured = (objects: readonly string[], content = drawPicture): DeedParts => ({
   resources: "/XObject<</P 6 0 R>>",
@@ -137,6 +138,12 @@ const places: Readonly<Record<string, DeedParts>> = {
   "an unused resource": pictured([formOf(secret)], ""),
   "an unused object": { objects: [compressed("", marker)] },
   "a font's description": { font: `/Note(${marker})` },
+  "a comment in a font's map": {
+    font: "/ToUnicode 6 0 R",
+    objects: [compressed("", `% ${marker}\n1 begincodespacerange <00> <ff> endcodespacerange`)],
+  },
+  "a form's private data": pictured([formOf(textAt(72, 600, "Lot 7"), `/PieceInfo<</App(${marker})>>`)], "/P Do"),
+  "a mark's name": { content: `/${marker} BMC ${textAt(72, 600, "Lot 7")} EMC` },
   "a comment in the content": { content: `% ${marker}` },
   "a stray operand": { content: `(${marker}) q Q` },
   "replacement text": { content: `/Span <</ActualText(${marker})>> BDC ${textAt(72, 600, "Lot 7")} EMC` },
@@ -154,6 +161,8 @@ const places: Readonly<Record<string, DeedParts>> = {
   "tiny text": { content: `BT /F1 0.01 Tf 72 600 Td (${marker}) Tj ET` },
   "text without a width": { content: `0 Tz ${secret}` },
   "text under a black bar": { content: `${secret} 70 595 120 20 re f` },
+  "text whose tops stick out of a black bar": { content: `${secret} 70 595 120 12.5 re f` },
+  "text whose feet stick out of a black marker's line": { content: `${secret} 10 w 70 606 m 190 606 l S` },
   "text in a form under a black bar": pictured([formOf(secret)], "/P Do 70 595 120 20 re f"),
   "text that was whited out and typed over": {
     content: `${secret} 1 g 70 595 120 20 re f 0 g ${textAt(72, 600, "MMMMMMMMMM")}`,
@@ -181,7 +190,15 @@ const places: Readonly<Record<string, DeedParts>> = {
     compressed(grayHead.replace("/DeviceGray", "[/ICCBased 7 0 R]"), plainPixels),
     compressed("/N 1", marker),
   ]),
+  "the rest of a palette": pictured([
+    compressed(grayHead.replace("/DeviceGray", `[/Indexed/DeviceGray 0(x${marker})]`), "\0".repeat(marker.length)),
+  ]),
+  "bytes after a fax": pictured([
+    streamOf(`${bilevelHead}/Filter/CCITTFaxDecode/DecodeParms<</K -1/Columns 8>>`, `\xff\0\x10\x01${marker}`),
+  ]),
+  "a JBIG2 comment": pictured([streamOf(`${bilevelHead}/Filter/JBIG2Decode`, `\0\0\0\0\x3e\0\x01\0\0\0\x0c${marker}`)]),
   "a photo's EXIF": pictured([jpegWith({ before: segment("\xe1", `Exif\0\0${marker}`) })]),
+  "a photo's thumbnail": pictured([jpegWith({ before: segment("\xe0", `JFIF\0\x01\x01\0\0\x01\0\x01\x04\x01${marker}`) })]),
   "a photo's comment": pictured([jpegWith({ before: segment("\xfe", marker) })]),
   "bytes after a photo": pictured([jpegWith({ after: marker })]),
 };

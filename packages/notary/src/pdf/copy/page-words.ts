@@ -10,6 +10,8 @@ export interface Letter {
   readonly object: number;
   /** Around its strokes. */
   readonly box: Box;
+  /** The part of `box` that must show. A bar over the middle of a line hides it, even if the letters' ends stick out. */
+  readonly core: Box;
   /** Its width, by the height of its line. */
   readonly cell: Box;
   /** The height of its line, in points. */
@@ -36,6 +38,8 @@ const [textType, imageType, formType] = [1, 3, 5];
 const invisibleMode = 3;
 /** Points. A letter as thin as this may be drawn a pixel beside its box. */
 const thinStroke = 1.5;
+/** Other characters may be empty there, as "=" and "二" are. */
+const hasStrokesAtMidHeight = /[\d\p{sc=Latin}]/u;
 
 export const isPaintedText = (object: number): boolean =>
   call("FPDFTextObj_GetTextRenderMode", object) !== invisibleMode;
@@ -115,16 +119,24 @@ function readLetter(textPage: number, index: number, styles: Map<number, TextSty
   const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && isEmbedded(object);
   const xMargin = right - left < thinStroke ? thinStroke / 2 : 0;
   const yMargin = top - bottom < thinStroke ? thinStroke / 2 : 0;
+  const box: Box = [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin];
   return {
     text,
     object,
-    box: [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin],
+    box,
+    core: hasStrokesAtMidHeight.test(text) ? middleOf(box, isLevel) : box,
     cell: [x1, y1, x2, y2],
     size: isLevel ? y2 - y1 : x2 - x1,
     angle,
     isPainted,
     isTested: isBlankGlyph || (hasStrokes && !/\p{P}/u.test(text)),
   };
+}
+
+/** The middle half of a letter's height. */
+function middleOf([left, bottom, right, top]: Box, isLevel: boolean): Box {
+  const quarter = (isLevel ? top - bottom : right - left) / 4;
+  return isLevel ? [left, bottom + quarter, right, top - quarter] : [left + quarter, bottom, right - quarter, top];
 }
 
 const isEmbedded = (object: number): boolean =>

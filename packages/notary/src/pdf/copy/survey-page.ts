@@ -192,7 +192,7 @@ async function findHiddenLetters(page: PDFiumPage, letters: readonly Letter[], w
     const { data } = await renderWithout(page, whole.box, [...new Set(own.map(({ object }) => object))]);
     const differs = (at: number): boolean =>
       Math.abs((data[at] as number) - (whole.data[at] as number)) >= minDifference;
-    for (const letter of own) if (!somePixel(whole, letter.box, 0, differs)) hidden.add(letter);
+    for (const letter of own) if (!somePixel(whole, letter.core, 0, differs)) hidden.add(letter);
   }
 
   for (const letter of letters) {
