@@ -89,6 +89,19 @@ function jpegWith({ before = "", after = "" }): string {
   return streamOf(entries, `\xff\xd8${before}${head}${scan}\xff\xd9${after}`);
 }
 
+/** Eight by eight gray pixels, with the marker as a comment and as metadata (ITU-T T.800 annexes A and I). */
+function createJpeg2000(): string {
+  const fromHex = (hex: string): string => Buffer.from(hex, "hex").toString("latin1");
+  const box = (type: string, body: string): string => `\0\0\0${String.fromCharCode(body.length + 8)}${type}${body}`;
+  const header = box("ihdr", fromHex("0000000800000008000107070000")) + box("colr", fromHex("01000000000011"));
+  const size = segment("Q", fromHex(`0000${"00000008000000080000000000000000".repeat(2)}0001070101`));
+  const coding = segment("R", fromHex("00000001000004040001")) + segment("\\", "@@");
+  const pixels = `\xffO${size}${coding}${segment("d", `\0\x01${marker}`)}${fromHex("ff90000a00000000000f0001ff9380ffd9")}`;
+  const head = box("jP  ", "\r\n\x87\n") + box("ftyp", "jp2 \0\0\0\0jp2 ") + box("jp2h", header);
+  const entries = "/Subtype/Image/Width 8/Height 8/BitsPerComponent 8/ColorSpace/DeviceGray/Filter/JPXDecode";
+  return streamOf(entries, head + box("xml ", marker) + box("jp2c", pixels));
+}
+
 /** A page of white paper whose upper half has stripes, which stand for print. */
 export const scannedPage = (content: string): DeedParts =>
   pictured(
@@ -198,8 +211,11 @@ const places: Readonly<Record<string, DeedParts>> = {
   ]),
   "a JBIG2 comment": pictured([streamOf(`${bilevelHead}/Filter/JBIG2Decode`, `\0\0\0\0\x3e\0\x01\0\0\0\x0c${marker}`)]),
   "a photo's EXIF": pictured([jpegWith({ before: segment("\xe1", `Exif\0\0${marker}`) })]),
-  "a photo's thumbnail": pictured([jpegWith({ before: segment("\xe0", `JFIF\0\x01\x01\0\0\x01\0\x01\x04\x01${marker}`) })]),
+  "a photo's thumbnail": pictured([
+    jpegWith({ before: segment("\xe0", `JFIF\0\x01\x01\0\0\x01\0\x01\x04\x01${marker}`) }),
+  ]),
   "a photo's comment": pictured([jpegWith({ before: segment("\xfe", marker) })]),
+  "a JPEG 2000 scan's metadata": pictured([createJpeg2000()]),
   "bytes after a photo": pictured([jpegWith({ after: marker })]),
 };
 

@@ -103,6 +103,11 @@ test("what leaves", { skip: noPdfText }, async (t) => {
     }
   });
 
+  await t.test("a scan in JPEG 2000 is not coded anew, which would make it several times as large", async () => {
+    const copy = await certifyOrder(deedsByHidingPlace["a JPEG 2000 scan's metadata"] as Buffer);
+    assert.ok(Buffer.from(copy).includes("/JPXDecode"));
+  });
+
   await t.test("a filled field stays visible, and can be searched", async () => {
     const copy = await stranger.paper(await recordDeed(filledForm("Ida Lark")), "certified-copy");
     assert.match(textOf(copy), /Owner:\s+Ida\s+Lark/);

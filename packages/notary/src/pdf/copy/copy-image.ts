@@ -3,7 +3,7 @@ import { deflateSync } from "node:zlib";
 import { dictionaryOf, isReference, type PdfDictionary, type PdfReference } from "@attestry/core/internal/pdf";
 import { copyColorSpace } from "./copy-color-space.ts";
 import { type CopyState, compressStream, copyNumbers, copyOnce, createStream, NotCopyable } from "./copy-state.ts";
-import { checkJbig2, cutGroup4, stripJpeg } from "./picture-codings.ts";
+import { checkJbig2, cutGroup4, stripJpeg, stripJpeg2000 } from "./picture-codings.ts";
 import { memberOf, readContent, readStream, type SourceStream } from "./source-pdf.ts";
 
 const parameterKeys =
@@ -57,6 +57,7 @@ function selectPixels(
 ): Buffer | undefined {
   if (filter === undefined) return data.subarray(0, rawBytes);
   if (filter === "/DCTDecode") return stripJpeg(data);
+  if (filter === "/JPXDecode") return stripJpeg2000(data);
   if (filter === "/CCITTFaxDecode") return Number(parameters.get("/K")) < 0 ? cutGroup4(data) : data;
   if (filter !== "/JBIG2Decode") return undefined;
 

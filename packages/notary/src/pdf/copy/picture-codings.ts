@@ -31,6 +31,43 @@ function findJpegMarker(jpeg: Buffer, from: number): number {
   return jpeg.length;
 }
 
+/** A JP2 file's boxes, each whole, with its type (ITU-T T.800 §I.4). A length of zero means "to the end". */
+function* listBoxes(data: Buffer): Generator<[type: string, box: Buffer]> {
+  for (let start = 0, end = 0; start + 8 <= data.length; start = end) {
+    end = start + Math.max(8, data.readUInt32BE(start) || data.length);
+    yield [data.toString("latin1", start + 4, start + 8), data.subarray(start, end)];
+  }
+}
+
+/** Without its metadata and comments. Its header may have only a size, a resolution and a color space's number. */
+export function stripJpeg2000(file: Buffer): Buffer | undefined {
+  const boxes = new Map(listBoxes(file));
+  const header = boxes.get("jp2h");
+  const isPlain = ([type, box]: [string, Buffer]): boolean => /^(ihdr|colr|res )$/.test(type) && box.length <= 44;
+  const pixels = stripCodestream(boxes.get("jp2c")?.subarray(8) ?? Buffer.alloc(0));
+  if (header === undefined || pixels === undefined || !listBoxes(header.subarray(8)).every(isPlain)) return undefined;
+
+  const signature = Buffer.from("\0\0\0\x0cjP  \r\n\x87\n\0\0\0\x14ftypjp2 \0\0\0\0jp2 ", "latin1");
+  return Buffer.concat([signature, header, Buffer.from("\0\0\0\0jp2c"), pixels]);
+}
+
+/** Keeps the coding parameters and the tiles, up to the end marker (ITU-T T.800 table A.2). */
+function stripCodestream(data: Buffer): Buffer | undefined {
+  const [comment, tile, tileData] = [0x64, 0x90, 0x93];
+  const kept = [data.subarray(0, 2)];
+  for (let start = 2, end = 2; data[start] === 0xff; start = end) {
+    const marker = data[start + 1] ?? 0;
+    if (marker === endMarker) return Buffer.concat([...kept, data.subarray(start, start + 2)]);
+    if (start + 14 > data.length) return undefined;
+
+    end = start + (marker === tile ? data.readUInt32BE(start + 6) : 2 + data.readUInt16BE(start + 2));
+    const isPlainTile = marker === tile && data[start + 13] === tileData && end > start;
+    if (isPlainTile || (marker > 0x50 && marker < comment)) kept.push(data.subarray(start, end));
+    else if (marker !== comment) return undefined;
+  }
+  return undefined;
+}
+
 /** Symbols, regions, the page and its stripes, and tables (ITU-T T.88 §7.3). Comments are segments of type 62. */
 const jbig2Types = new Set([0, 4, 6, 7, 36, 38, 39, 48, 49, 50, 51, 53]);
 
