@@ -25,7 +25,7 @@ import {
   startCertificateAuthority,
 } from "../../../../platform/test-kit/certificate-authority.ts";
 import { upgradeAuthorityRoot } from "../../../../server/src/app/upgrade/tsa-root.ts";
-import { createDeed } from "../../../test-kit/hiding-places.ts";
+import { createDeed, streamOf } from "../../../test-kit/hiding-places.ts";
 import { checkedSigner, signaturesOf } from "../../../test-kit/pdf-signatures.ts";
 import { day, now, testSigner } from "../../../test-kit/tsa.ts";
 import {
@@ -217,11 +217,13 @@ test("the strip is as large in any unit, and lies where it uncovers no annotatio
 });
 
 test("no address is printed on the placeholder of a dynamic form or a portfolio", async () => {
-  for (const [reason, catalog] of Object.entries({
-    dynamic_form: "/NeedsRendering true",
-    portfolio: "/Collection<<>>",
-  }))
-    await assert.rejects(addToPdf(createDeed({ catalog }), { address }), { data: { reason } });
+  const settings = streamOf("", "<config><dynamicRender>required</dynamicRender></config>");
+  for (const [reason, catalog] of [
+    ["dynamic_form", "/NeedsRendering true"],
+    ["dynamic_form", "/AcroForm<</XFA[(config)6 0 R]>>"],
+    ["portfolio", "/Collection<<>>"],
+  ] as const)
+    await assert.rejects(addToPdf(createDeed({ catalog, objects: [settings] }), { address }), { data: { reason } });
 });
 
 test("annotations inside a page's list become objects before the first signature; after it they forbid another", async () => {

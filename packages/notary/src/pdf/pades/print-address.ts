@@ -1,6 +1,6 @@
 /** Prints an address and its QR code on a strip that is added to the first page. */
 import { AttestryError } from "@attestry/core";
-import { addressKey, firstPage } from "@attestry/core/internal/pdf";
+import { addressKey, createPdfReader, firstPage } from "@attestry/core/internal/pdf";
 import { encode } from "uqr";
 import { addStrip, formatNumbers } from "./page-strip.ts";
 import { findPlaceholder } from "./pdf/find-placeholder.ts";
@@ -15,7 +15,7 @@ const textSize = 9;
 
 /** Appends a revision. @param address ASCII @throws USAGE_FILE */
 export function printAddress(pdf: PdfEditor, address: string): void {
-  const placeholder = findPlaceholder(pdf);
+  const placeholder = findPlaceholder(createPdfReader(pdf.chunks[0] as Buffer));
   if (placeholder !== undefined) {
     const kind = placeholder === "portfolio" ? "portfolio" : "dynamic form";
     const message = `It is a ${kind}, so its first page is only a placeholder. Print the document to a new PDF and seal that, or seal it without the address.`;
