@@ -29,7 +29,7 @@ const maxObjectBytes = 16 * 1024 * 1024;
 export function decodeLatin1(bytes: Uint8Array, from: number, to: number): string {
   let text = "";
   for (let offset = from; offset < to; offset += 4096)
-    text += Reflect.apply(String.fromCharCode, undefined, bytes.subarray(offset, Math.min(to, offset + 4096)));
+    text += String.fromCharCode(...bytes.subarray(offset, Math.min(to, offset + 4096)));
   return text;
 }
 
@@ -112,7 +112,7 @@ export function asWholeNumber(value: PdfValue | undefined): number {
 export function readToken(cursor: PdfCursor): string {
   skipSpace(cursor);
   const { bytes, offset: from } = cursor;
-  const first = String.fromCharCode(bytes[from] ?? 0);
+  const first = decodeLatin1(bytes, from, from + 1);
   const end = endOfToken(bytes, from, first);
   if (end <= from || end - from > maxObjectBytes) throw damagedPdfError("an object is cut short");
   cursor.offset = end;
@@ -136,7 +136,7 @@ export function skipSpace(cursor: PdfCursor): void {
 
 /** The offset at which the token ends; no greater than `from` when no whole token begins there. */
 function endOfToken(bytes: Uint8Array, from: number, first: string): number {
-  if (from >= bytes.length) return from;
+  if (first === "") return from;
   if (first === "(") return endOfString(bytes, from);
   if ((first === "<" || first === ">") && bytes[from + 1] === bytes[from]) return from + 2;
   if (first === "<") return bytes.indexOf(0x3e, from) + 1;
