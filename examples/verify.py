@@ -595,7 +595,8 @@ class Statement(Signed):
         require(header.get(258) == -16 and 3 not in header and 3 not in attached, "this is no statement of a SHA-256")
         require(4 not in claims and 5 not in claims, "a statement may not have exp or nbf")
         self.digest, self.kid = typed(self.payload, bytes, 32), key_uri(header.get(4))
-        self.iss, self.sub = visible(claims.get(1), 8192), visible(claims.get(2), selectors=True)
+        closed = "register:*" if "attestry/hidden" in header else None
+        self.iss, self.sub = visible(claims.get(1), 8192), visible(claims.get(2, closed), selectors=True)
         self.iat = seconds(claims[6]) if 6 in claims else None
         content_type = header.get(259, 0)  # a number, like none, is nobody's own
         self.content_type = "" if type(content_type) is int and 0 <= content_type < 2**16 else visible(content_type)

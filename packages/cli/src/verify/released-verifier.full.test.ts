@@ -43,7 +43,7 @@ test("released verifiers give today's documents their verdict, with today's trus
   const expected = {
     ...each(genuine, "verified"),
     ...each(hidden, "incomplete"), // hidden claims are too new for them
-    "birth.sd-jwt": "untrusted", // they require a credential's entry to name its record
+    "birth.sd-jwt": "incomplete",
     ...each(struck, "revoked"),
     "gone.txt": "revoked",
     "permit-pictures.pdf": "verified",

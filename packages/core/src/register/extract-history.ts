@@ -10,6 +10,7 @@ import { sha256 } from "../crypto/index.ts";
 import { handOverKind } from "../custody/custody-event.ts";
 import { AttestryError } from "../errors.ts";
 import type { Checkpoint } from "../note/checkpoint.ts";
+import { closedSubject } from "../statement/header-labels.ts";
 import type { PaperRecord } from "../statement/standing-marks.ts";
 import type { ExtractedRecord } from "../statement/statement-claims.ts";
 import {
@@ -28,7 +29,6 @@ import type { LedgerAddress } from "./ledger-address.ts";
 import { hashOfValue, nameFieldOf } from "./party-names.ts";
 import { describeRecordForce } from "./record-force.ts";
 import type { Hash, RecordState, RegisterParty } from "./record-state.ts";
-import { closedSubject } from "./record-subject.ts";
 import { canExpire } from "./record-validity.ts";
 import type { Rules } from "./register-rules.ts";
 import { parseStep, recordSubject, type Step, stepContentType } from "./register-step.ts";

@@ -1,5 +1,6 @@
 /** `@attestry/core/register`: rule files, the rules engine, and the records and proofs of registers. */
 
+export { closedSubject } from "../statement/header-labels.ts";
 export { entryNumber } from "./abi/entry-number.ts";
 export {
   checkAmendment,
@@ -47,7 +48,7 @@ export { hashOfValue, isNameField, nameFieldOf, partyField } from "./party-names
 export { type PasskeyApproval, type PasskeyAssertion, passkeyApproval, passkeyKeys } from "./passkey.ts";
 export { newNumber, placeholdersOf, proposeNumbers, withNumbers } from "./record-numbers.ts";
 export * from "./record-state.ts";
-export { closedSubject, logSubjectOf } from "./record-subject.ts";
+export { logSubjectOf } from "./record-subject.ts";
 export { type RefusalReason, refusals, type WaitReason, waits } from "./refusal-reasons.ts";
 export { type Application, embeddedEngine, type RegisterEngine } from "./register-engine.ts";
 export { checkPass, encodePass, passHash, passSeconds } from "./register-pass.ts";

@@ -1,4 +1,5 @@
 /** The subjects under which a record's steps and erasures appear in the public log. */
+import { closedSubject } from "../statement/header-labels.ts";
 import { isPublicRegister, type Visibility } from "./visibility.ts";
 
 /** The content type of the log's statements about registered steps. */
@@ -8,9 +9,6 @@ export const stepContentType = "application/vnd.attestry.register-step+cbor";
 export function recordSubject(register: string, record: string): string {
   return `register:${register}/${record}`;
 }
-
-/** The subject shared by all registers that are not public. No register can have the name "*". */
-export const closedSubject = "register:*";
 
 /** The subject names the record only if its existence and its steps are public. */
 export function logSubjectOf(

@@ -148,3 +148,6 @@ export function findDamagedLabel(unprotected: ReadonlyMap<number | string, unkno
     if (!ownLabels.has(key) && (typeof key === "string" || damagedLabels.has(key))) return key;
   return undefined;
 }
+
+/** The subject shared by all registers that are not public. No register can have the name "*". */
+export const closedSubject = "register:*";

@@ -15,7 +15,7 @@ import { redactionFromCbor, redactionToCbor } from "../recording/redaction.ts";
 import { editsFromCbor, editsToCbor } from "../recording/redaction-edits.ts";
 import { encodingToCbor, recipeFromCbor, recipeToCbor } from "../recording/redaction-recipe.ts";
 import { findExtraItems, parseUnproven, type UnknownFeature } from "../unknown-feature.ts";
-import { cwtClaimKeys, headerLabels, sha256Algorithm } from "./header-labels.ts";
+import { closedSubject, cwtClaimKeys, headerLabels, sha256Algorithm } from "./header-labels.ts";
 import { encodeMapRootClaim, mapRootItemCount, parseMapRootClaim } from "./map-root.ts";
 import {
   findUnknownHeader,
@@ -71,10 +71,8 @@ export async function signStatement(
   if (algorithm === "ML-DSA-44")
     throw new AttestryError("VERIFY_ALGORITHM", "Statements are signed with ES256, ES384, EdDSA or RSA.");
   const leafCertificate = options.chain?.[0];
-  const cwt = new Map<number, CborValue>([
-    [cwtClaimKeys.iss, claims.issuer],
-    [cwtClaimKeys.sub, claims.subject],
-  ]);
+  const cwt = new Map<number, CborValue>([[cwtClaimKeys.iss, claims.issuer]]);
+  if (claims.hidden === undefined) cwt.set(cwtClaimKeys.sub, claims.subject);
   if (claims.issuedAt !== undefined) cwt.set(cwtClaimKeys.iat, claims.issuedAt);
   const header: CborMap = new Map<number | string, CborValue>([
     [headerLabels.alg, coseAlgorithm[algorithm]],
@@ -190,7 +188,7 @@ export function statementFromSign1(sign1: Sign1): Statement {
   // Assigned one by one: spreading objects here took a third of the time of parsing.
   const claims: { -readonly [Name in keyof ParsedClaims]: ParsedClaims[Name] } = {
     issuer: asText(cwt.get(cwtClaimKeys.iss), "The issuer (iss)", code),
-    subject: asText(cwt.get(cwtClaimKeys.sub), "The subject (sub)", code),
+    subject: asText(cwt.get(cwtClaimKeys.sub) ?? (hidden && closedSubject), "The subject (sub)", code),
     issuedAt,
     digest,
   };

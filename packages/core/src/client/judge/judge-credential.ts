@@ -13,7 +13,8 @@ import {
   type ShownCredential,
   signedPart,
 } from "../../register/credential/record-credential.ts";
-import { closedSubject, recordSubject } from "../../register/record-subject.ts";
+import { recordSubject } from "../../register/record-subject.ts";
+import { closedSubject } from "../../statement/header-labels.ts";
 import { toUnsupportedCheck } from "../../verify/run-check.ts";
 import type { Check } from "../../verify/verify-report.ts";
 import { judge } from "./judge-proof.ts";
