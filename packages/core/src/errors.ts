@@ -227,7 +227,7 @@ export const errorCatalogue: Readonly<Record<ErrorCode, CodeFacts>> = {
     false,
     "The data uses a feature that this version does not support. Upgrade to a newer version.",
   ),
-  UNSUPPORTED_SERVER: inconclusive(501, false, "The server is older than 0.7.0. Its operator must upgrade it."),
+  UNSUPPORTED_SERVER: inconclusive(501, false, "The server is too old. Its operator must upgrade it."),
 
   POLICY_ISSUER_UNKNOWN: usage(
     403,

@@ -2,7 +2,7 @@
 
 import { statSync } from "node:fs";
 import { AttestryError } from "@attestry/core";
-import { checkClock } from "@attestry/core/client";
+import { checkClock, checkServerVersion } from "@attestry/core/client";
 import { formatDuration } from "@attestry/core/internal/units";
 import type { Command } from "commander";
 import { type CommandContext, createInterruptSignal, type ExitCode, setAction } from "../command.ts";
@@ -74,6 +74,7 @@ async function watch(context: CommandContext, options: Options, folder: string):
   let target = { server, origin: "the server" };
   const connect = async (): Promise<IssuerConnection> => {
     const { notary, status } = await contactNotary(server, dataDir);
+    checkServerVersion(status, server, "signing");
     await checkClock({ url: server });
     const identity = await loadIdentity(options, { dataDir, server, notary }, output);
     target = { server, origin: status.origin };

@@ -2,6 +2,7 @@
 import { AttestryError, checkClaims } from "@attestry/core";
 import {
   checkClock,
+  checkServerVersion,
   createVaultClient,
   type NotaryClient,
   recordClassName,
@@ -41,6 +42,7 @@ export async function connectIssuer(
   loadIdentity: (notary: NotaryClient) => Promise<Identity>,
 ): Promise<VaultConnection & { readonly origin: string }> {
   const { notary, status, log } = await contactNotary(server, data);
+  checkServerVersion(status, server, "signing");
   await checkClock({ url: server });
   const identity = await loadIdentity(notary);
   checkStatement(claims, identity);

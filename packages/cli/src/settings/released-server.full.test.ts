@@ -31,13 +31,15 @@ async function startRelease(t: TestContext, archive: string) {
   return { home, url, data, program, attestry, succeed };
 }
 
-test("a server of 0.7.0 registers, stores, holds and verifies", { skip }, async (t) => {
-  const { home, attestry, succeed } = await startRelease(t, "b0885a96/attestry-0.7.0.tgz");
+test("a server of 0.7.0 holds and verifies files and keeps registers, but gets no new files", { skip }, async (t) => {
+  const { home, program, attestry, succeed } = await startRelease(t, "b0885a96/attestry-0.7.0.tgz");
 
-  await succeed("notarize --store deed.txt map.txt");
+  await succeed("notarize --store deed.txt map.txt", { program });
   await succeed("vault case CV-1");
   assert.match(await succeed("vault hold --case CV-1 --order O1 --purpose appeal"), /Case CV-1 is held/);
-  await succeed("revoke map.txt --reason error");
+  await succeed("revoke map.txt --reason error", { program });
+  for (const line of ["notarize map.txt --force", "notarize --store new.txt", "watch . --once --settle 1"])
+    assert.match((await attestry(line)).text, /runs Attestry 0\.7\.0, which is too old\. .* to 0\.8\.0 or later/, line);
   assert.match(await succeed("verify deed.txt"), /deed\.txt: verified/);
   assert.equal((await attestry("verify map.txt")).code, 1);
 

@@ -16,4 +16,5 @@ export {
 } from "./name-formats.ts";
 export { recordStateOf } from "./record-state.ts";
 export { maxDocumentBytes } from "./register-casework-client.ts";
+export { checkServerVersion } from "./server-version.ts";
 export * from "./typed-client.ts";
