@@ -211,7 +211,7 @@ export const words = {
   access: {
     heading: "View or export",
     purpose: "What do you need it for?",
-    purposeHint: "It is recorded under your name, with the time. Whoever receives this file in a package can read it.",
+    purposeHint: "It is recorded under your name, with the time. Anyone who gets this file in a package can read it.",
     purposeInvalid: "Enter the purpose, in 1 to 512 ordinary characters.",
     play: "Play here",
     show: "Show here",
