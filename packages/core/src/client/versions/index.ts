@@ -11,7 +11,6 @@ export {
   type EndingPlan,
   type EndingRequest,
   type EndingScope,
-  findExistingEnding,
   parseScope,
   planEnding,
 } from "./plan-ending.ts";

@@ -186,7 +186,7 @@ function findIntendedVersion(
 }
 
 /** The earliest entry that ends the target as the request asks. @throws as `checkOneSuccessor` */
-export async function findExistingEnding(source: EntrySource, request: EndingRequest): Promise<number | undefined> {
+async function findExistingEnding(source: EntrySource, request: EndingRequest): Promise<number | undefined> {
   const { target, signer, replacement } = request;
   const endings: EntrySummary[] = [];
   for (const issuer of new Set([signer, target.issuer]))

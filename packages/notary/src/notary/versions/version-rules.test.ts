@@ -56,6 +56,7 @@ test("withdrawn content is refused for its issuer alone, on both routes, until a
     assert.equal(await attempt({ digest }), "POLICY_WITHDRAWN");
     assert.equal(await attempt({ digest }, { addPage: true }), "POLICY_WITHDRAWN");
     assert.equal(await attempt({ original: digest }), "POLICY_WITHDRAWN", "a sealed copy");
+    assert.equal(await attempt({ digest, contentType: manifestContentType }), "POLICY_WITHDRAWN", "as a manifest");
     assert.equal(await attempt({ ...ending("supersedes", await add()), digest }), "POLICY_WITHDRAWN", "a replacement");
     assert.equal((await server.fetch("/entries", postCose(await sign({ digest })))).status, 409);
     assert.deepEqual(await send([first, await other.statement({ digest })]), ["known", "new"]);

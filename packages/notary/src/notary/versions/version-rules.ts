@@ -98,7 +98,8 @@ async function checkNotWithdrawn(statement: Statement, check: Check): Promise<vo
 
 /** A steady sensor records the same bytes twice, and a folder may return to the state of a replaced manifest. */
 function mayRecur(statement: Statement, earlier: FoundEntry, ending: FoundEntry): boolean {
-  if (statement.contentType === manifestContentType) return ending.statement.relation?.kind === "supersedes";
+  const areManifests = [statement, earlier.statement].every(({ contentType }) => contentType === manifestContentType);
+  if (areManifests) return ending.statement.relation?.kind === "supersedes";
   return isLiveRecording(statement) && hasLiveSubject(earlier.statement);
 }
 
