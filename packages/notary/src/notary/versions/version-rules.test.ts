@@ -74,6 +74,8 @@ test("a second file under a record number must be a declared page or a replaceme
 
   assert.equal(await attempt({ subject }), "POLICY_NUMBER_TAKEN");
   assert.equal(await attempt({ subject }, { revive: true }), "POLICY_NUMBER_TAKEN");
+  const { digest: ofOtherRecord } = parseStatement(await add());
+  assert.equal(await attempt({ subject, digest: ofOtherRecord }), "POLICY_NUMBER_TAKEN", "filed under a wrong number");
   assert.deepEqual(await send([await page(page1), await page()]), ["new", "POLICY_NUMBER_TAKEN"], "page 2 is swapped");
   assert.deepEqual(await send([await page(page1), await page(page2), await page()]), ["new", "new", "new"]);
   assert.equal(await attempt({ subject }, { addPage: true }), "new");
