@@ -3,13 +3,13 @@
  * statement is registered. An upload can be resumed after a lost connection, and after a crash of either side.
  */
 
-import { AttestryError } from "@attestry/core";
+import { AttestryError, isAttestryError } from "@attestry/core";
 import type { UploadRow } from "./catalogue/catalogue.ts";
 import { type CommitDeps, commitUpload } from "./commit-upload.ts";
 import { maxObjectSize } from "./format/segment-geometry.ts";
 import { newDataKey } from "./format/segment-stream.ts";
 import { toVaultObject } from "./object-lookup.ts";
-import { checkObjectId } from "./objects/object-store.ts";
+import { checkObjectId, discardCiphertext } from "./objects/object-store.ts";
 import { createUploadLocks, type UploadLocks, type UploadWriteContext } from "./upload-locks.ts";
 import { checkNewUpload, createUploadRow, keepKeysCurrent, removeUpload } from "./upload-rows.ts";
 import { wrongOffsetError } from "./upload-session.ts";
@@ -99,7 +99,19 @@ export function createUploads(deps: CommitDeps): Uploads {
     },
 
     async cancelUpload(id: string): Promise<void> {
-      if ((await uploadReader.find(id)) !== undefined) await locks.withLock(id, (row) => removeUpload(deps, row));
+      const upload = await uploadReader.find(id);
+      if (upload === undefined) return;
+
+      const remove = () => locks.withLock(id, (row) => removeUpload(deps, row));
+      try {
+        await remove();
+      } catch (error) {
+        // Removing the row needs room, which this very upload may have taken. A complete one may be in a commit.
+        const isDiskFull = isAttestryError(error) && error.data["storage"] === "full";
+        if (!isDiskFull || upload.content !== undefined) throw error;
+        await discardCiphertext(deps.objects, upload.storageId);
+        await remove();
+      }
     },
 
     async abandonUpload({ id, touchedAt }, cutoffMs): Promise<boolean> {

@@ -4,6 +4,7 @@ import { execFileSync, spawn } from "node:child_process";
 import { appendFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { createFileClient, createVaultClient } from "@attestry/core/client";
 import { firstLine, type Json, temporaryHome } from "../../test-kit/program.ts";
 
 const attestry = join(import.meta.dirname, "../../bin/attestry");
@@ -84,4 +85,25 @@ test("a notary starts and answers look-ups on a full disk; read-only snapshots c
 
   disk.run("mount", "-o", "remount,ro", folder);
   for (const name of ["stopped", "running", "without-index"]) checkAudit(name);
+});
+
+test("a file that is larger than the disk is refused, and leaves the disk free for the next one", async (t) => {
+  const folder = join(temporaryHome(t), "disk");
+  const disk = await smallDisk(t, folder);
+  if (disk === undefined) return t.skip("needs the right to mount a file system, on Linux");
+  const data = join(folder, "notary");
+  const { url } = await disk.up(data);
+  const addToken = ["token", "add", "Permits", "--role", "issuer", "--data", data, "--server", url, "--json"];
+  const program = { url, token: JSON.parse(disk.run(attestry, ...addToken)).token };
+  const [files, uploads] = [createFileClient(program), createVaultClient(program)];
+  const tooLarge = new Uint8Array(17 << 20);
+
+  await assert.rejects(files.notarize(tooLarge), { code: "UNAVAILABLE_STORAGE" });
+  await files.notarize(Buffer.from("after one request"));
+
+  const id = await uploads.beginUpload({ size: tooLarge.length });
+  await assert.rejects(uploads.append(id, 0, tooLarge), { code: "UNAVAILABLE_STORAGE" });
+  await uploads.cancelUpload(id);
+  await files.notarize(Buffer.from("after a canceled upload"));
+  await assert.rejects(uploads.upload(id), { code: "NOT_FOUND" });
 });
