@@ -1,7 +1,7 @@
 /** The library's `notarize`. */
 import { createReadStream, statSync } from "node:fs";
 import { basename } from "node:path";
-import { AttestryError, encodeHex, type Signer, tidyText } from "@attestry/core";
+import { AttestryError, encodeHex, equalBytes, parseProofFile, type Signer, tidyText } from "@attestry/core";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import { withFileErrors } from "../file-errors.ts";
 import { findProofPathProblem } from "../files/check-writable.ts";
@@ -94,8 +94,10 @@ async function notarizeWithToken(path: string, claims: FileClaims, options: Nota
   await using stream = createReadStream(path, { highWaterMark: 1024 * 1024 });
   const stored = await storeWithToken(size === 0 ? new Uint8Array() : stream, storedClaims, options, digest);
 
-  const { object } = stored;
-  if (earlier !== undefined) return toNotarized({ status: "already", proofPath, digest, object });
+  // The earlier proof may be another issuer's, and the result must name the entry that the file is stored with.
+  const { object, index } = stored;
+  if (earlier !== undefined && equalBytes(earlier.entry, parseProofFile(stored.proof).statement.entry))
+    return { ...toNotarized({ status: "already", proofPath, digest }), index, object };
   return { ...toNotarized(withNotes(writeProof(file, options.out, digest, stored), stored)), object };
 }
 

@@ -146,3 +146,21 @@ test("waiting ends with the anchor, with the time limit, or at once if nothing a
   await bare.batch([await bare.issuer.statement()]);
   await assert.rejects(waitForAnchor(0, { ...user, server: bare.url }), { code: "USAGE" });
 });
+
+test("the result of a repeated call with a token still names its version after the file is replaced in place", async () => {
+  const options = { ...signers.token, store: true };
+  const path = file("repeated.txt", "repeated 1");
+  await notarize(path, options);
+  const repeated = await notarize(path, options);
+  writeFileSync(path, "repeated 2");
+  await notarize(path, { ...options, supersedes: { proof: repeated, reason } });
+  assert.equal((await download(repeated, signers.token)).verdict, "superseded");
+});
+
+test("with a token, a file that came with another issuer's proof is stored with the caller's own entry", async () => {
+  const path = file("received.txt", "received");
+  await notarize(path, signers.key);
+  const stored = await notarize(path, { ...signers.token, store: true });
+  assert.equal(stored.status, "notarized");
+  assert.equal((await download(stored, signers.token)).entry?.index, stored.index);
+});

@@ -77,7 +77,7 @@ export interface Notarized extends Pick<Revoked, "stillInForce"> {
   readonly proof: string;
   /** The file's SHA-256, in hexadecimal. */
   readonly hash: string;
-  /** Its entry in the log; absent with `already`. */
+  /** Its entry in the log; may be absent with `already`. */
   readonly index?: number;
   /** With `store`: its id in the vault. */
   readonly object?: string;
