@@ -187,11 +187,13 @@ function parseSubject(subject: string): { readonly register: string; readonly re
   return register === undefined || record === undefined ? undefined : { register, record };
 }
 
-const subjectPrefix = Buffer.from("register:");
+/** A register's entry has such a subject, or the header of hidden claims. */
+const registerMarks = ["register:", "attestry/hidden"].map((mark) => Buffer.from(mark));
 
 /** Parses the entry if it is the notary's own. Most entries are about files, and are skipped without parsing. */
 function parseIfByNotary(state: NotaryState, entry: Uint8Array): Statement | undefined {
-  if (!Buffer.from(entry.buffer, entry.byteOffset, entry.length).includes(subjectPrefix)) return undefined;
+  const bytes = Buffer.from(entry.buffer, entry.byteOffset, entry.length);
+  if (!registerMarks.some((mark) => bytes.includes(mark))) return undefined;
   const statement = parseStatement(entry);
   return state.isNotaryKey(statement.key.thumbprint) ? statement : undefined;
 }
