@@ -87,10 +87,10 @@ export function layOutCertification(
         doc.y += gap / 2;
       }
       if (code === undefined || qr === undefined) return;
-      addTrace(doc, code.link);
+      addTrace(doc, link);
       drawLink(doc, root, { link, alt: messages.linkAlt(link), width: textOptions.width });
       const x = pageSize.left + contentWidth - qrSide;
-      drawTagged(root, "Figure", () => drawQr(doc, qr, x, top, qrSide / qr.length), { alt: messages.qrAlt(code.link) });
+      drawTagged(root, "Figure", () => drawQr(doc, qr, x, top, qrSide / qr.length), { alt: messages.qrAlt(link) });
     },
   };
 }

@@ -17,7 +17,9 @@ export function sortLeads(texts: readonly string[], origin: string): Leads {
   for (const text of texts) {
     const link = parsePaperLink(text);
     const [withoutFacts = ""] = (link?.address ?? text).split("#");
-    if (link !== undefined && new URL(link.address).origin === origin) own.set(withoutFacts, link);
+    // A paper's trace has a `code` where its QR code has the facts, and both lead to one page.
+    const [page = ""] = withoutFacts.split("&code=");
+    if (link !== undefined && new URL(link.address).origin === origin) own.set(page, link);
     else foreign.add(withoutFacts);
   }
   return { own: [...own.values()], foreign: [...foreign] };

@@ -9,7 +9,7 @@ import { encodeOpening, withOpening } from "@attestry/core/internal/proofs";
 import { repair } from "../../../../server/src/app/repair/repair.ts";
 import { startTestServer, trustIn } from "../../../../server/test-kit/notary.ts";
 import { countyAt } from "../../../test-kit/county.ts";
-import { judgeAsOfficer, openCourt, register } from "../../../test-kit/court.ts";
+import { codeAddressOf, judgeAsOfficer, openCourt, register } from "../../../test-kit/court.ts";
 
 async function openWithOrder(t: TestContext) {
   const server = await startTestServer(t);
@@ -57,6 +57,14 @@ test("a credential without its proof file has the standing of its record", async
   assert.deepEqual([standing.state, "reason" in standing && standing.reason], ["ended", "vacated"]);
 });
 
+test("the address that a rewritten extract keeps leads to its entry", async (t) => {
+  const { admin, anybody } = await openWithOrder(t);
+  const { pdf, proof } = await admin.extract(register, "F2");
+  const code = codeAddressOf(pdf).searchParams.get("code") ?? undefined;
+  const { entryIndex } = await anybody.versionStatus(register, "F2", 1, code);
+  assert.equal(entryIndex, parseProofFile(proof).receipts[0]?.index);
+});
+
 test("only staff learn an extract's record from its hash", async (t) => {
   const { admin, anybody } = await openWithOrder(t);
   const hash = encodeHex(sha256((await admin.extract(register, "F2")).pdf));
@@ -74,7 +82,8 @@ test("a repair finds the record's papers in the log, so that the next step ends 
     using database = new DatabaseSync(join(server.data, "registers.db"));
     assert.equal(database.prepare("DELETE FROM extracts").run().changes, 3);
   }
-  assert.equal((await repair({ data: server.data })).ok, true);
+  const outcome = await repair({ data: server.data });
+  assert.ok(outcome.ok, JSON.stringify(outcome));
 
   const repaired = await startTestServer(t, { data: server.data });
   await (await openCourt(repaired, court, repaired.token)).take("F2", "set-aside");
