@@ -1,18 +1,18 @@
 /** Seals certificates as they are issued, so that each verifies like any other document of this notary. */
+import { randomBytes } from "node:crypto";
 import { isAttestryError, type StatementClaims, sealPdf, sha256 } from "@attestry/core";
 import type { EndReason } from "@attestry/core/client/judge";
-import { certificateSubject, standingSubjects } from "@attestry/core/internal/proofs";
+import { certificateSubject, encodeOpening, standingSubjects, withOpening } from "@attestry/core/internal/proofs";
+import { closedSubject } from "@attestry/core/register";
 import { createRateLimiter, type RateLimit } from "@attestry/platform/internal/http";
 import type { EntryStatus } from "../log/entry-status.ts";
 import type { Notary } from "./notary.ts";
-
-type EndingClaims = Pick<StatementClaims, "also">;
 
 /** Signs with the notary's own key, and registers. */
 export interface CertificateIssuer {
   register(
     file: Uint8Array,
-    claims: { contentType: string; subject: string } & EndingClaims,
+    claims: { contentType: string; subject: string; hidden: Uint8Array },
   ): Promise<{ readonly index: number }>;
 }
 
@@ -24,7 +24,7 @@ export const endingByStatus: Readonly<Partial<Record<EntryStatus, EndReason>>> =
 };
 
 /** Signs the ending that a certificate prints, so that the certificate does not pass an offline check. */
-export function endingClaims(pdf: Uint8Array, ending: EndReason | undefined): EndingClaims {
+export function endingClaims(pdf: Uint8Array, ending: EndReason | undefined): Pick<StatementClaims, "also"> {
   return ending === undefined ? {} : { also: standingSubjects({ force: ending }, sha256(pdf)) };
 }
 
@@ -45,9 +45,13 @@ export function createCertificateSealer(
     try {
       limiter.consume("everybody", 1);
       const signed = await notary.signPdf(pdf);
-      const subject = certificateSubject(entryIndex);
-      const claims = { contentType: "application/pdf", subject, ...endingClaims(signed, ending) };
-      return sealPdf(signed, await notary.proofFile((await issuer.register(signed, claims)).index));
+      // Only the certificate's own proof names the entry. The log would otherwise show which file staff are working on.
+      const hiddenClaims = { subject: certificateSubject(entryIndex), ...endingClaims(signed, ending) };
+      const opening = encodeOpening(new Uint8Array(randomBytes(16)), hiddenClaims);
+
+      const claims = { contentType: "application/pdf", subject: closedSubject, hidden: sha256(opening) };
+      const { index } = await issuer.register(signed, claims);
+      return sealPdf(signed, withOpening(await notary.proofFile(index), opening));
     } catch (error) {
       if (isAttestryError(error) && /^(POLICY|PUSHBACK|UNAVAILABLE|FATAL_CLOCK)/.test(error.code)) return pdf;
       throw error;

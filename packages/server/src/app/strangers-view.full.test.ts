@@ -4,6 +4,7 @@ import assert from "node:assert/strict";
 import { type TestContext, test } from "node:test";
 import { checkCustody, encodeHex, parseProofFile, type Statement } from "@attestry/core";
 import { createNotaryClient, createRegisterDataClient, createVaultClient } from "@attestry/core/client";
+import { parseStatusProof } from "@attestry/core/map";
 import * as fc from "fast-check";
 import { createPeople } from "../../../registers/test-kit/county.ts";
 import { openCourt } from "../../../registers/test-kit/court.ts";
@@ -26,13 +27,15 @@ const commonValues =
 
 type Act = () => Promise<unknown>;
 
-function listFileActs(server: VaultServer, { id }: ObjectJson): Act[] {
+function listFileActs(server: VaultServer, { id, entryIndex }: ObjectJson): Act[] {
   const vault = createVaultClient({ url: server.url, token: server.token });
   const purpose = (): string => `purpose ${crypto.randomUUID()}`;
   return [
     async () => Array.fromAsync(await vault.read(id, purpose())),
     async () => Array.fromAsync(await vault.export(id, purpose())),
     () => vault.hold(id, "order 7", purpose()).then(() => vault.release(id, "order 7", purpose())),
+    // The portal fetches it for each clip that it exports.
+    async () => (await server.ask("GET", `/v1/entries/${entryIndex}/certificate.pdf`)).arrayBuffer(),
     () => vault.reclassify(id, "brief", purpose()),
   ];
 }
@@ -68,19 +71,27 @@ async function ask(server: VaultServer, path: string, init?: RequestInit): Promi
 }
 
 /** The answers to each question that names a record. */
-function askAboutRecords(server: VaultServer, files: readonly ObjectJson[]): Promise<string[]> {
+async function askAboutRecords(server: VaultServer, files: readonly ObjectJson[]): Promise<string[]> {
   const subjects = [...fileNumbers, ...records.map(({ register, number }) => `register:${register}/${number}`)];
   const paths = [
     ...subjects.flatMap((subject) => [`/v1/entries?subject=${subject}`, `/v1/search?custody=true&subject=${subject}`]),
     ...files.flatMap(({ hash, entryIndex }) => [`/v1/entries?hash=${hash}`, `/v1/entries/${entryIndex}`]),
+    ...files.map(({ entryIndex }) => `/v1/entries?subject=Certificate%20of%20entry%20${entryIndex}`),
     ...records.flatMap(({ register, number }) => {
       const versions = register === "births" ? [1, 2, 3, 4] : [1];
       const parts = ["", "/standing", ...versions.map((version) => `/extracts/${version}`)];
       return parts.map((part) => `/v1/registers/${register}/records/${number}${part}`);
     }),
-    ...records.map(({ register, number }) => `/v1/record-status?register=${register}&record=${number}`),
   ];
-  return Array.fromAsync(paths, async (path) => `${path}: ${await ask(server, path)}`);
+  const answers = await Array.fromAsync(paths, async (path) => `${path}: ${await ask(server, path)}`);
+  return [...answers, ...(await Array.fromAsync(records, (record) => askForStatus(server, record)))];
+}
+
+/** What the map has about the record. The rest of a status proof changes with time. */
+async function askForStatus(server: VaultServer, { register, number }: (typeof records)[number]): Promise<string> {
+  const response = await server.fetch(`/v1/record-status?register=${register}&record=${number}`);
+  const { answers } = parseStatusProof(await response.bytes());
+  return `status of ${number}: ${answers.map(({ value }) => value && encodeHex(value)).join()}`;
 }
 
 function askAboutEntry(server: VaultServer, index: number, { digest }: Statement): Promise<string[]> {
@@ -143,7 +154,8 @@ test("a stranger cannot link a viewing, export, hold, erasure, extract, certific
     );
     assert.deepEqual([...sizes.values()].sort(), [
       "application/dc+sd-jwt",
-      "application/pdf",
+      "application/pdf", // a register's paper
+      "application/pdf", // an entry's certificate
       "application/vnd.attestry.custody+cbor",
     ]);
   });
