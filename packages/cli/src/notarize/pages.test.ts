@@ -54,6 +54,17 @@ test("a document may need several requests, and an interrupted run can be repeat
   assert.deepEqual(await count("notarize", "book", "--subject", "book"), { notarized: 599, already: 1 });
 });
 
+test("a row that is added to a list later does not pass for a page", async () => {
+  const rows = ["file,record", `${write("bills/first")},bill 1`];
+  assert.deepEqual(await count("notarize", "--list", write("bills.csv", rows.join("\n"))), { notarized: 1 });
+
+  rows.push(`${write("bills/second")},bill 1`);
+  assert.deepEqual(await count("notarize", "--list", write("bills.csv", rows.join("\n"))), {
+    already: 1,
+    POLICY_NUMBER_TAKEN: 1,
+  });
+});
+
 test("in a list, a swapped page is refused although its neighbor is unchanged", async () => {
   const night = (name: string, secondPage: string): string => {
     const rows = [

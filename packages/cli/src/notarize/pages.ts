@@ -27,6 +27,8 @@ type RunFiles<Options> = (
 /** The files of a run that have one record number. */
 interface Pages {
   count: number;
+  /** Set if a row of a list had its proof before this run. A row that was added since may be another document. */
+  isClosed?: true;
   /** The hashes of the files that have a result, in hexadecimal. */
   readonly hashes: string[];
   /** The files that have no result yet, each with the server's refusal if it was sent. */
@@ -56,6 +58,7 @@ export async function notarizePages<Options extends NotarizeFilesOptions>(
     const isOwn =
       stopError === undefined &&
       pages.count > 1 &&
+      !pages.isClosed &&
       (await hasOnlyThese(connection, subject, listHashes(pages)).catch((error: unknown) => {
         stopError = asAttestryError(error);
       }));
@@ -110,6 +113,7 @@ function sendFirstPages<Options extends NotarizeFilesOptions>(
     onOutcome(file, outcome) {
       const pages = pagesBySentFile.get(file);
       if ("digest" in outcome) pages?.hashes.push(encodeHex(outcome.digest));
+      if (pages !== undefined && outcome.status === "already" && file.subject !== undefined) pages.isClosed = true;
       const isTaken = outcome.status === "failed" && outcome.error.code === "POLICY_NUMBER_TAKEN";
       if (pages !== undefined && isTaken) pages.waiting.push({ file, refusal: outcome });
       else events.onOutcome(file, outcome);
