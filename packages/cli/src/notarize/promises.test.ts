@@ -42,6 +42,7 @@ import {
   noteStored,
   readNumber,
   type World,
+  writeOutside,
 } from "../../test-kit/files/world.ts";
 import { run } from "../../test-kit/program.ts";
 import { loadKey, notarize, revoke, verifyFile } from "../library/index.ts";
@@ -107,6 +108,7 @@ const fileEvents = [
 ];
 
 const requestChoices = { subject: oneIn(2), store: oneIn(2), revive: oneIn(6), addPage: oneIn(3) };
+const sendChoices = { ...requestChoices, version: anyOne, sender: anyOne, isOtherRecord: oneIn(3) };
 
 const requests = [
   defineRequest(6, { ...requestChoices, force: oneIn(3) }, (world, file, choices, way) => async () => {
@@ -117,10 +119,12 @@ const requests = [
   }),
 
   // A program or a device sends a version's content, and keeps the proof itself.
-  defineRequest(8, { ...requestChoices, version: anyOne, sender: anyOne }, (world, _file, choices) => {
+  defineRequest(8, sendChoices, (world, _file, choices) => {
     const version = pick(world.versions, choices.version) as Version;
     const sender = pick(world.issuer.senders, choices.sender) as Sender;
-    const subject = chooseNumber(world, version, choices.subject);
+    // The same attachment may belong to a second record.
+    const record = choices.isOtherRecord ? pick(world.versions, choices.version + 1)?.number : undefined;
+    const subject = record ?? chooseNumber(world, version, choices.subject);
     const options = { ...choices, subject, addPage: choices.addPage && subject !== undefined };
     const request = Object.fromEntries(sender.options.map((name) => [name, options[name]]));
 
@@ -160,10 +164,13 @@ const requests = [
     return `watch the folder ${describe(way, { replaceChanged })}`;
   }),
 
-  defineRequest(3, { printAddress: oneIn(2) }, (world, file, { printAddress }, way) => async () => {
-    const { version } = file;
+  // The clerk seals a version from the folder, or else one that came by mail without its proof.
+  defineRequest(5, { printAddress: oneIn(2), version: anyOne }, (world, _file, choices, way) => async () => {
+    const { printAddress } = choices;
+    const version = pick(world.versions, choices.version) as Version;
     if (version.state === "unregistered") return undefined;
-    const out = newPath(world, `${world.folder}-sealed`);
+    const [path, out] = [newPath(world, `${world.folder}-mail`), newPath(world, `${world.folder}-sealed`)];
+    const file = world.files.values().find((other) => other.version === version) ?? writeOutside(path, version);
     const outcome = await way.seal(file.path, out, { subject: version.number, printAddress });
     if (version.state === "in force" && !version.hasReplacedItself)
       assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
@@ -180,6 +187,26 @@ const requests = [
       assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
     if (outcome.status === "done") versions.forEach(withdraw);
     return `revoke ${nameOf(file)} ${describe(way, { all }, outcome)}`;
+  }),
+
+  // A correction is taken back: the clerk replaces the new version with the one before it.
+  defineEvent(3, { revive: oneIn(3), store: oneIn(2) }, async (world: World, { revive, store }) => {
+    const [first, second] = [addVersion(world), addVersion(world)];
+    const subject = `${world.id}-${world.versions.length}-undone`;
+    async function replace(earlier: Version, next: Version, request: NotarizeRequest): Promise<boolean> {
+      const supersedes = { proof: earlier.copies[0]?.proof as Uint8Array, reason };
+      const result = await notarize(next.bytes, { ...optionsOf(world), ...request, supersedes }).catch(toNothing);
+      if (result === undefined) return false;
+      withdraw(earlier);
+      noteNotarized(world, next, result.proof, { ...request, subject });
+      noteStored(next, { status: "done", object: result.object }, request);
+      return true;
+    }
+
+    noteProof(first, (await notarize(first.bytes, { ...optionsOf(world), subject })).proof, subject, false);
+    assert.ok(await replace(first, second, {}), `${second.name} was refused`);
+    assert.ok((await replace(second, first, { revive, store })) || !revive, `${first.name} was not revived`);
+    return `replace ${first.name}, and take that back ${describe({ name: "the library" }, { revive, store })}`;
   }),
 
   // The clerk mistypes a new file's number, revokes that entry, and revives the file under the right number.

@@ -37,10 +37,15 @@ export interface World extends Model {
 export const newPath = (world: World, folder = world.folder) => join(folder, `file-${++world.nameCount}.pdf`);
 export const nameOf = ({ path, version }: ModelFile) => `${basename(path)} (${version.name})`;
 
-export function addFile(world: World, path: string, version: Version, proofOf?: Version): ModelFile {
+/** Writes a file that no later event chooses. */
+export function writeOutside(path: string, version: Version): ModelFile {
   mkdirSync(dirname(path), { recursive: true });
   writeFileSync(path, version.bytes);
-  world.files.set(path, { path, version, proofOf });
+  return { path, version, proofOf: undefined };
+}
+
+export function addFile(world: World, path: string, version: Version, proofOf?: Version): ModelFile {
+  world.files.set(path, { ...writeOutside(path, version), proofOf });
   return world.files.get(path) as ModelFile;
 }
 
