@@ -18,6 +18,7 @@ import {
 } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { entrySourceOf } from "@attestry/core/internal/versions";
+import { chooseRecordClass } from "../notarize/check-retention.ts";
 import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";
 import { encodeForResubmission, type RegisteredFile } from "../notarize/register-statements.ts";
@@ -102,7 +103,8 @@ export async function storeWithKey(
   const connection = await connectWithKey(key, { subject, type: contentType, reason: replaces?.reason }, options);
 
   await using cleanUp = new AsyncDisposableStack();
-  const uploadId = await beginUpload(vault, { contentType, recordClass }, cleanUp);
+  const uploadClass = await retryRequest(() => chooseRecordClass(vault, { recordClass, replaces }));
+  const uploadId = await beginUpload(vault, { contentType, recordClass: uploadClass }, cleanUp);
   const read = await readContent(content, vault, async () => uploadId);
   if ("bytes" in read) await appendPart(vault, uploadId, 0, read.bytes);
   const { digest } = read;

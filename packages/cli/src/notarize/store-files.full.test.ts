@@ -81,6 +81,15 @@ describe("the vault from the command line", { concurrency: 1 }, () => {
     assert.equal(nowhere.code, 2);
   });
 
+  test("a new version gets the record class of the version that it replaces", async () => {
+    const attestry = (line: string) => run([...line.split(" "), ...notaryArgs], { home });
+    for (const name of ["lease-1.txt", "lease-2.txt"]) writeFileSync(join(home, name), name);
+    await attestry("vault set-class accounts --keep 30");
+    await attestry("notarize --store lease-1.txt --record-class accounts");
+    await attestry("notarize --store lease-2.txt --supersedes lease-1.txt.proof --reason corrected");
+    assert.match((await attestry("vault list lease-2.txt")).stdout, /accounts, kept/);
+  });
+
   test("storing a file again fails if it is kept for less time than the named class asks", async () => {
     writeFileSync(join(home, "will.txt"), "will");
     const store = (name: string) =>

@@ -4,6 +4,7 @@
  */
 import { AttestryError, encodeBase64, equalBytes } from "@attestry/core";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
+import { chooseRecordClass } from "./check-retention.ts";
 import { isBarred } from "./file-outcome.ts";
 import type { RegisteredFile } from "./register-statements.ts";
 import {
@@ -83,11 +84,11 @@ export async function cancelUpload({ file, options, connection }: StoreJob, { id
 }
 
 async function beginUpload(job: StoreJob): Promise<JournalEntry> {
-  const { journal, recordClass } = job.options;
+  const recordClass = await chooseRecordClass(job.connection.vault, job.options);
   const contentType = contentTypeOf(job);
   const request = { size: job.reader.size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
   const entry = toJournalEntry(job, await job.connection.vault.beginUpload(request));
-  journal.save(entry);
+  job.options.journal.save(entry);
   return entry;
 }
 

@@ -769,6 +769,7 @@ export interface EarlierUploads {
   readonly objects: readonly {
     readonly id: string;
     readonly entryIndex: number;
+    readonly recordClass: string;
   }[];
   /** Whether the content was erased, and has not been stored again since */
   readonly isErased: boolean;

@@ -8,7 +8,7 @@ import type { Vault } from "../vault.ts";
 import { hashSchema, strict } from "./vault-schemas.ts";
 
 export const earlierUploadsSchema = defineResource("EarlierUploads", "What became of earlier uploads of some content", {
-  objects: Type.Array(Type.Object({ id: Type.String(), entryIndex: uintSchema }), {
+  objects: Type.Array(Type.Object({ id: Type.String(), entryIndex: uintSchema, recordClass: Type.String() }), {
     description: "The objects that the caller has stored, and that are not erased",
   }),
   isErased: Type.Boolean({ description: "Whether the content was erased, and has not been stored again since" }),
@@ -38,13 +38,13 @@ export async function findEarlierUploads(
   const isDevice = deviceNameOfLabel(caller) !== undefined;
 
   const visibleIds = new Set<string>();
-  const objects: { id: string; entryIndex: number }[] = [];
+  const objects: { id: string; entryIndex: number; recordClass: string }[] = [];
   for (const { event } of records.filter(({ event }) => event.action === "stored")) {
     const object = await vault.readObject(event.objectId);
     if ((isDevice && event.who !== caller) || (await vault.papers.isPaper(object))) continue;
     visibleIds.add(object.id);
     if (event.who === caller && object.state === "whole")
-      objects.push({ id: object.id, entryIndex: object.entryIndex });
+      objects.push({ id: object.id, entryIndex: object.entryIndex, recordClass: object.recordClass });
   }
 
   const lastChange = records.findLast(

@@ -219,8 +219,8 @@ test("anyone who stores learns that content was erased, but a device does not, a
     Array.fromAsync([creator, custodian, device], (vault) => vault.findEarlierUploads(hashOf(content)));
   const [unknown, erased] = [false, true].map((isErased) => ({ objects: [], isErased }));
 
-  const { id, entryIndex } = await store(creator, "statement.txt", content);
-  assert.deepEqual(await askAll(), [{ objects: [{ id, entryIndex }], isErased: false }, unknown, unknown]);
+  const { id, entryIndex, recordClass } = await store(creator, "statement.txt", content);
+  assert.deepEqual(await askAll(), [{ objects: [{ id, entryIndex, recordClass }], isErased: false }, unknown, unknown]);
   await custodian.erase(id, "Order 12", "expunged");
   assert.deepEqual(await askAll(), [erased, erased, unknown]);
   await store(creator, "statement.txt", content);
