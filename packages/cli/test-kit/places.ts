@@ -169,8 +169,9 @@ export const contentPlaces: Readonly<Record<string, (file: Presented, reader: Re
       if (file.paper) return undefined;
       save(file, { home });
       const { values, code } = await runJson(["verify", file.name, "--server", server.url, "--trust", trust], { home });
-      // A row's proof does not show that the row is still there.
-      const passes = ({ verdict, standing }: Json): boolean => verdict === "verified" && standing.cause !== "row";
+      // A row's proof does not show that the row is still there, nor an archive's that its files are in force.
+      const passes = ({ verdict, standing }: Json): boolean =>
+        verdict === "verified" && !["row", "attachment"].includes(standing.cause);
       assert.equal(code === 0, values.every(passes), `${file.name}: ${JSON.stringify(values[0].standing)}`);
       return readReports(file.name, values);
     },
