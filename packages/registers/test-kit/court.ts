@@ -74,10 +74,11 @@ export function codeAddressOf(copy: Uint8Array): URL {
 export async function judgeAsOfficer(
   server: Pick<TestServer, "url">,
   exhibit: Uint8Array | URL,
+  proof?: Uint8Array,
 ): Promise<JudgedContent> {
   const connection = await reachNotary({ url: server.url });
   const context = { pins: { list: () => [], add() {} }, reach: async () => connection };
   if (exhibit instanceof Uint8Array)
-    return judgeContent({ digest: sha256(exhibit), content: contentOf(exhibit) }, context);
+    return judgeContent({ digest: sha256(exhibit), content: contentOf(exhibit), proof }, context);
   return judgeContent({ copy: { register, record: "", order: exhibit.searchParams.get("order") ?? "" } }, context);
 }

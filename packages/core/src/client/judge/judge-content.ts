@@ -8,6 +8,7 @@
 import { isContainerName } from "../../document/container-name.ts";
 import { isPdfCutShort } from "../../document/pdf-cut-short.ts";
 import type { Content } from "../../recording/random-access-content.ts";
+import { closedSubject } from "../../statement/header-labels.ts";
 import { type Gathered, incompleteLimit, mergeGathered } from "./claims.ts";
 import { conclude } from "./conclude.ts";
 import { gatherFile } from "./gather-file.ts";
@@ -42,7 +43,7 @@ interface GatheredContent extends Gathered {
  * const { isReliable } = await judgeContent({ digest: sha256(bytes), content: contentOf(bytes), proof }, { trust, pins });
  */
 export async function judgeContent(exhibit: Exhibit, context: JudgeContext): Promise<JudgedContent> {
-  const { details, ...gathered } = await gatherPastStoredProof(exhibit, context);
+  const { details, ...gathered } = await gatherPastWeakProof(exhibit, context);
   const options = {
     scanDigest: await findScanDigest(exhibit),
     content: exhibit.content,
@@ -59,13 +60,18 @@ async function findScanDigest({ digest, content, start, isOfEntry }: Exhibit): P
   return mayBeScan && !isOfEntry ? digest : undefined;
 }
 
-/** The proof of a file that was only stored is set aside if there is any other claim on the content. */
-async function gatherPastStoredProof(exhibit: Exhibit, context: JudgeContext): Promise<GatheredContent> {
+/** A proof that says only that the file was stored, or the log's proof of a paper, which does not name its record. */
+function isWeak(result: JudgeResult): boolean {
+  const { verdict, report } = result;
+  const isUnopened = verdict === "verified" && report?.record && report.statement?.subject === closedSubject;
+  return isUnopened || (isGenuine(result) && isOnlyStored(result));
+}
+
+/** A weak proof is set aside if there is any other claim on the content. */
+async function gatherPastWeakProof(exhibit: Exhibit, context: JudgeContext): Promise<GatheredContent> {
   const gathered = await gather(exhibit, context);
-  const isStored = gathered.claims.some(
-    ({ kind, result }) => kind === "named" && isGenuine(result) && isOnlyStored(result),
-  );
-  if (!isStored || exhibit.digest === undefined || exhibit.isOfEntry || (await exhibit.isInPackage?.()))
+  const hasWeakProof = gathered.claims.some(({ kind, result }) => kind === "named" && isWeak(result));
+  if (!hasWeakProof || exhibit.digest === undefined || exhibit.isOfEntry || (await exhibit.isInPackage?.()))
     return gathered;
   const others = await gather({ ...exhibit, proof: undefined, record: undefined }, context);
   return others.claims.some(({ result }) => result.report !== undefined) ? others : gathered;

@@ -46,6 +46,13 @@ test("the extract of an ended order is not in force, even if its holder removes 
   assert.deepEqual(stripped.standing, { state: "unknown", cause: "register" });
 });
 
+test("an extract is in force beside the log's proof, which has replaced its lost one", async (t) => {
+  const { server, admin } = await openWithOrder(t);
+  const { pdf, proof } = await admin.extract(register, "F2");
+  const publicProof = await server.notary.proofFile(parseProofFile(proof).receipts[0]?.index ?? -1);
+  assert.equal((await judgeAsOfficer(server, pdf, publicProof)).standing.state, "in_force");
+});
+
 test("a credential without its proof file has the standing of its record", async (t) => {
   const { server, court } = await openWithOrder(t);
   const credential = encodeUtf8(
