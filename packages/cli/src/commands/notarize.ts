@@ -51,7 +51,7 @@ const flags = {
   "--only": "with --supersedes, replace only that proof's entry",
   "--trust <file>": `with --supersedes, ${revokerHelp}`,
   "--reason <text>": "why the earlier file or manifest is replaced; everyone who verifies it sees this",
-  "--add-page": "the files are further pages of a record whose number already has a file",
+  "--add-page": "add pages to an existing record",
   "--force": "register a file even if it has a proof; the record number is kept",
   "--revive": "put a revoked or replaced file back in force, or store an erased file again; name each file",
   "--store": "also store the files on the server, encrypted; resumes interrupted uploads",

@@ -39,6 +39,5 @@ export async function signAmendment(
 /** Safe to repeat with the same statements. @throws the first refusal */
 export async function submitAmendment(statements: readonly Uint8Array[]): Promise<void> {
   if (statements.length === 0) return;
-  for (const result of await notary.register(statements))
-    if ("error" in result) throw result.error;
+  for (const result of await notary.register(statements)) if ("error" in result) throw result.error;
 }
