@@ -5,6 +5,7 @@ import { basename, join } from "node:path";
 import { test } from "node:test";
 import { createNotaryClient } from "@attestry/core/client";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
+import { isFullDepth, runs } from "../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import {
   addVersion,
@@ -399,11 +400,11 @@ async function createIssuer(site: Site, kind: "key" | "token"): Promise<Issuer> 
 
 const postgres = postgresForTests();
 const sites = [
-  { name: "one server", stories: 50, skip: false, createDatabase: async () => undefined },
+  { name: "one server", stories: 32, skip: false, createDatabase: async () => undefined },
   {
     name: "two servers",
-    stories: 20,
-    skip: postgres.skip ?? false,
+    stories: 12,
+    skip: postgres.skip ?? (runs(32) < 8 && "npm run test:full runs it"),
     createDatabase: async () => (await postgres.server()).createDatabase(),
   },
 ];
@@ -429,6 +430,6 @@ for (const kind of ["key", "token"] as const)
         },
         checkPromises,
         stories,
-        maxEvents: 40,
+        maxEvents: isFullDepth() ? 60 : 24,
       });
     });
