@@ -1,4 +1,5 @@
 /** Request bodies as bytes, each within its limit, and all together within the memory reserved for them. */
+import { Readable } from "node:stream";
 import { AttestryError, isAttestryError } from "@attestry/core";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { createBodyTooLargeError } from "./problem.ts";
@@ -93,10 +94,16 @@ function readBytes(
  * freed, which is far cheaper than garbage collection.
  */
 export async function* streamBody(body: unknown): AsyncGenerator<Uint8Array, void, undefined> {
-  for await (const chunk of (body ?? []) as AsyncIterable<Uint8Array>) {
-    yield chunk;
-    const { buffer } = chunk;
-    // A chunk that is a view of a larger buffer shares that buffer with others, so it is not freed.
-    if (buffer instanceof ArrayBuffer && buffer.byteLength === chunk.byteLength) buffer.transfer(0);
+  if (!(body instanceof Readable)) return;
+  try {
+    for await (const chunk of body.iterator({ destroyOnReturn: false }) as AsyncIterable<Uint8Array>) {
+      yield chunk;
+      const { buffer } = chunk;
+      // A chunk that is a view of a larger buffer shares that buffer with others, so it is not freed.
+      if (buffer instanceof ArrayBuffer && buffer.byteLength === chunk.byteLength) buffer.transfer(0);
+    }
+  } finally {
+    // The rest of a refused body is discarded. Otherwise the next request on this connection would wait behind it.
+    body.resume();
   }
 }
