@@ -170,7 +170,7 @@ test("interrupted actions are completed at the next start", async (t) => {
   const second = await first.reopen();
   assert.equal((await second.readObject(id)).state, "erased");
   assert.equal(await second.objects.stat(id), undefined);
-  const { id: other } = await second.store(sampleContent(3_000_001));
+  const { id: other } = await second.store(sampleContent(3_000_001), { subject: "record 18" });
   const { remove: real } = second.objects;
   (second.objects as { remove: ObjectStore["remove"] }).remove = remove;
   await assert.rejects(second.erase(other, "order 99", access), { code: "UNAVAILABLE_STORAGE" });

@@ -8,7 +8,7 @@ export type Reach = (step: string) => void;
 /** Wraps a part so that `reach` is called around each of its calls, and may throw instead. */
 export function tellSteps<T extends object>(name: string, part: T, reach: Reach): T {
   const told = Object.entries(part).map(([key, value]) => {
-    if (typeof value !== "function" || key === "close" || key === "newMemory") return [key, value];
+    if (typeof value !== "function" || ["close", "newMemory", "deriveSecret"].includes(key)) return [key, value];
     const method = async (...args: unknown[]): Promise<unknown> => {
       reach(`before ${name}.${key}`);
       const result = await value.apply(part, args);

@@ -394,7 +394,9 @@ test("beyond the hourly limit, and while nothing can be registered, certificates
   const log = testLog("log.example.gov/1", time);
   const pdf = testPdf("Certificate");
   const notary = { proofFile: (index: number) => log.proof(index), signPdf: async (file: Uint8Array) => file };
-  const register = async (file: Uint8Array) => ({ index: await registered(log, { digest: sha256(file) }) });
+  const register = async (file: Uint8Array, claims: object) => ({
+    index: await registered(log, { ...claims, digest: sha256(file) }),
+  });
   const seal = createCertificateSealer(notary, { register }, { perSecond: 1e-6, burst: 1 });
   assert.deepEqual(openSealedPdf(await seal(pdf, 0))?.original, pdf);
   assert.equal(await seal(pdf, 0), pdf);
