@@ -59,8 +59,8 @@ test("a file's name is private", { skip: withoutFfmpeg }, async (t) => {
   ffmpeg("-f", "lavfi", "-i", "sine=d=2:r=8000", join(home, `export/${stem}.wav`));
   await dock("Roe.wav");
   // The sidecar comes after a restart, and the recording is not signed a second time.
-  writeFileSync(join(home, `export/${stem}.json`), "{}");
-  await dock("Roe.json");
+  writeFileSync(join(home, `export/${stem}.srt`), "1\n00:00:00,000 --> 00:00:01,000\nHello.\n");
+  await dock("Roe.srt");
   const [id = assert.fail(), ...otherIds] = await findIds({ device: "dock" });
 
   await t.test("staff find the exhibit by its name, and it is whole", async () => {
@@ -73,7 +73,7 @@ test("a file's name is private", { skip: withoutFfmpeg }, async (t) => {
     assert.equal(privateName, `dock/${stem}.wav`);
     assert.deepEqual(
       parts.map((part) => part.privateName).sort(),
-      [".json", ".json.proof", ".wav.proof"].map((ending) => `dock/${stem}${ending}`),
+      [".srt", ".srt.proof", ".wav.proof"].map((ending) => `dock/${stem}${ending}`),
     );
   });
 

@@ -62,7 +62,7 @@ function assertStatement(one: CheckedStatement, bytes: Uint8Array, isSigned: boo
     algorithm,
     key,
   };
-  assert.deepEqual(one, { ...expected, chainId: "", isSigned });
+  assert.deepEqual(one, { ...expected, chainId: "", isSigned, namesOtherFile: false });
 }
 
 test("messages to and from a thread are encoded without loss", async () => {
