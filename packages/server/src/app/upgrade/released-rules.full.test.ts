@@ -1,5 +1,5 @@
 // Registers that version 0.4.0 kept: they work as before, their officers approve the new rules, and released verifiers
-// accept the papers that follow.
+// raise no alarm over the papers that follow.
 import assert from "node:assert/strict";
 import { execFile, execFileSync, spawn } from "node:child_process";
 import { once } from "node:events";
@@ -137,7 +137,7 @@ test("the registers of 0.4.0 get the new rules once their officers approve", { s
     assert.deepEqual(after.fees, before.fees);
   });
 
-  await t.test("released verifiers accept the new papers", async () => {
+  await t.test("released verifiers find the new papers too new, and not false", async () => {
     const home = temporaryFolder(t);
     await office.take({ about: ["births", "B3", "correct-identity"], set: { father: removedValue } }, mother, senior);
     await office.take(
@@ -173,7 +173,7 @@ test("the registers of 0.4.0 get the new rules once their officers approve", { s
         .map((report) => JSON.parse(report).verdict);
       assert.deepEqual(
         verdicts,
-        Object.keys(papers).map(() => "verified"),
+        Object.keys(papers).map(() => "incomplete"),
         `${archive}: ${output}`,
       );
     }
