@@ -163,7 +163,11 @@ function ExtractAnswer({ words, route, fragment }: PageProps<Words> & { readonly
   );
   const [pageData, paperResult] = value ?? [];
   // If the QR code's facts are not confirmed, the page must not say "Still current", which would vouch for a forgery.
-  const doubt = paperResult && pageData?.status && doubtsByVerdict[paperResult.verdict];
+  // Damaged facts find no hidden record, and so have no status.
+  const doubt =
+    paperResult && (pageData?.status || paperResult.verdict === "invalid")
+      ? doubtsByVerdict[paperResult.verdict]
+      : undefined;
   const standing = paperResult?.standing ?? pageData?.standing;
   return (
     <div class="registers answer" data-verdict={paperResult?.verdict}>
