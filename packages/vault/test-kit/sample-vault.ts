@@ -49,6 +49,7 @@ export interface TestVaultOptions extends Partial<Omit<VaultOptions, "clock" | "
   readonly location?: VaultLocation;
   readonly clerk?: Issuer;
   readonly clock?: { now: number };
+  readonly numberOf?: ReturnType<typeof createNumbering>;
   readonly tellIssuer?: (issuer: NotaryIssuer) => NotaryIssuer;
 }
 
@@ -89,7 +90,7 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     await notary.close();
   };
   t.after(close);
-  const numberOf = createNumbering();
+  const { numberOf = createNumbering() } = options;
   const statementOf = (content: Uint8Array, subject = numberOf(content)): Promise<Uint8Array> =>
     clerk.statement({ digest: sha256(content), subject, issuedAt: now() });
   return {
@@ -110,7 +111,7 @@ export async function openTestVault(t: TestContext, options: TestVaultOptions = 
     async reopen(): Promise<TestVault> {
       await close();
       const { catalogue, objects, ...kept } = options;
-      return openTestVault(t, { ...kept, folder, location, clerk, clock });
+      return openTestVault(t, { ...kept, folder, location, clerk, clock, numberOf });
     },
   };
 }

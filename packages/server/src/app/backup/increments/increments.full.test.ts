@@ -1,5 +1,6 @@
 // Needs a process of its own: it kills its child processes.
 import assert from "node:assert/strict";
+import { randomUUID } from "node:crypto";
 import {
   cpSync,
   existsSync,
@@ -51,7 +52,7 @@ test("a running notary's changes reach the backup without a new snapshot", async
     await waitUntil(async () => listPendingIds(await chooseSnapshot(repository, { location })).size === 0);
     return size;
   };
-  const register = async (): Promise<unknown> => server.notary.register([await server.issuer.statement()]);
+  const register = async (): Promise<unknown> => server.notary.register([await server.issuer.statement({ subject: randomUUID() })]);
   async function restoreCopy(options: Partial<RestoreOptions> = {}) {
     const copy = temporaryFolder(t);
     return { ...(await restore({ location, data: copy, ...options })), data: copy };
