@@ -52,7 +52,8 @@ test("a running notary's changes reach the backup without a new snapshot", async
     await waitUntil(async () => listPendingIds(await chooseSnapshot(repository, { location })).size === 0);
     return size;
   };
-  const register = async (): Promise<unknown> => server.notary.register([await server.issuer.statement({ subject: randomUUID() })]);
+  const register = async (): Promise<unknown> =>
+    server.notary.register([await server.issuer.statement({ subject: randomUUID() })]);
   async function restoreCopy(options: Partial<RestoreOptions> = {}) {
     const copy = temporaryFolder(t);
     return { ...(await restore({ location, data: copy, ...options })), data: copy };
