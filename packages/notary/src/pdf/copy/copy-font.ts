@@ -1,4 +1,5 @@
 /** Copies a font with what it takes to draw and to search its text (ISO 32000-1 §9.5 to §9.10). */
+import { crc32 } from "node:zlib";
 import {
   dictionaryOf,
   isReference,
@@ -8,8 +9,8 @@ import {
   readToken,
   skipSpace,
 } from "@attestry/core/internal/pdf";
-import { type CopyState, compressStream, copyOnce, createStream, NotCopyable } from "./copy-state.ts";
-import { readContent, readStream } from "./source-pdf.ts";
+import { type CopyState, compressStream, copyOnce, createStream, NotCopyable, noProgram } from "./copy-state.ts";
+import { listOf, memberOf, readContent, readStream } from "./source-pdf.ts";
 
 const programKeys = ["FontFile", "FontFile2", "FontFile3", "CIDToGIDMap"];
 const mapKeys = ["ToUnicode", "Encoding", "UseCMap"];
@@ -27,12 +28,21 @@ const maxDepth = 12;
 
 /** The caller adds the drawings of a Type 3 font. @throws NotCopyable */
 export function copyFont(state: CopyState, font: PdfValue | undefined): PdfDictionary {
-  const copy = copyMember(state, font, "", 0);
+  const copy = copyMember({ ...state, font }, font, "", 0);
   if (copy instanceof Map) return copy;
   throw new NotCopyable("a missing font");
 }
 
-function copyMember(state: CopyState, member: PdfValue | undefined, key: string, depth: number): PdfValue {
+type FontCopyState = CopyState & { readonly font: PdfValue | undefined };
+
+function identifyFont({ source, font }: FontCopyState): number {
+  const [letters = font] = listOf(source, memberOf(source, font, "/DescendantFonts"));
+  const descriptor = memberOf(source, letters, "/FontDescriptor");
+  const program = descriptor instanceof Map ? [...descriptor].find(([key]) => key.startsWith("/FontFile")) : undefined;
+  return program === undefined ? noProgram : crc32(readStream(source, program[1]).data);
+}
+
+function copyMember(state: FontCopyState, member: PdfValue | undefined, key: string, depth: number): PdfValue {
   const value = state.source.resolve(member) ?? "null";
   if (depth > maxDepth || isReference(value)) throw new NotCopyable("a font that does not end");
   if (Array.isArray(value)) return value.map((item) => copyMember(state, item, key, depth + 1));
@@ -51,8 +61,13 @@ function copyMember(state: CopyState, member: PdfValue | undefined, key: string,
   );
 }
 
-function copyFontStream(state: CopyState, stream: PdfReference, key: string, entries: PdfDictionary): PdfDictionary {
-  const content = state.allowsFontStreams ? readContent(state.source, stream) : undefined;
+function copyFontStream(
+  state: FontCopyState,
+  stream: PdfReference,
+  key: string,
+  entries: PdfDictionary,
+): PdfDictionary {
+  const content = state.isFontHarmless(identifyFont(state)) ? readContent(state.source, stream) : undefined;
   if (content === undefined || ![...programKeys, ...mapKeys].includes(key)) throw new NotCopyable("a font's stream");
   if (mapKeys.includes(key)) {
     if (!content.includes("%")) state.wholeStreams.add(stream.number);

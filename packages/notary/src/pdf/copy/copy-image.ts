@@ -21,7 +21,9 @@ export function copyImage(state: CopyState, image: PdfReference): PdfDictionary 
       ...copyNumbers(source, image, "Width Height BitsPerComponent ImageMask Decode Interpolate"),
     ]);
     const isStencil = entries.get("/ImageMask") === "true";
-    const space = isStencil ? undefined : copyColorSpace(state, memberOf(source, image, "/ColorSpace"));
+    const sourceSpace = memberOf(source, image, "/ColorSpace");
+    const namesOwnColors = stream.filter === "/JPXDecode" && sourceSpace === undefined;
+    const space = isStencil || namesOwnColors ? undefined : copyColorSpace(state, sourceSpace);
     if (space !== undefined) entries.set("/ColorSpace", space.value);
     const pixelBits = (space?.components ?? 1) * Number(entries.get("/BitsPerComponent") ?? 1);
 

@@ -2,10 +2,13 @@
 import { deflateSync } from "node:zlib";
 import { dictionaryOf, type PdfDictionary, type PdfReader, type PdfValue } from "@attestry/core/internal/pdf";
 
+/** A font is known by the CRC-32 of its program. All fonts without a program count as one. */
+export const noProgram = 0;
+
 export interface CopyState {
   readonly source: PdfReader;
-  /** A font's program and its map can be cut to the letters in use, in their order, and so give away hidden words. */
-  readonly allowsFontStreams: boolean;
+  /** From `findHarmlessFonts`. */
+  readonly isFontHarmless: (font: number) => boolean;
   /** The copy of each font, picture and form, so that pages share it as they did in the source. */
   readonly copies: Map<string, PdfDictionary>;
   /** The bytes of each copied dictionary that is a stream. */

@@ -65,8 +65,10 @@ export function contains(outer: Box, inner: Box, margin: number = tolerance): bo
   );
 }
 
-/** Returns a function to call with each painting, in their order. That function throws HiddenContent. */
-export function createPageCanvas(): (painting: Painting, clip: Box) => void {
+/** To be called with each painting, in their order. @throws HiddenContent */
+export type Paint = (painting: Painting, clip: Box) => void;
+
+export function createPageCanvas(): Paint {
   const detailed: Painting[] = [];
 
   return (painting, clip) => {

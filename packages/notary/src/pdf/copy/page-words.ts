@@ -1,6 +1,8 @@
 /** Reads a page's words and their places from PDFium. */
+import { crc32 } from "node:zlib";
 import type { Box } from "../pades/page-strip.ts";
-import { call, readDoubles, readFloats, toCString } from "../scan/pdfium.ts";
+import { call, readBytes, readDoubles, readFloats, toCString } from "../scan/pdfium.ts";
+import { noProgram } from "./copy-state.ts";
 import { cornersOf, emptyBox, extendBox } from "./page-canvas.ts";
 import type { PlacedWord } from "./text-layer.ts";
 
@@ -8,9 +10,11 @@ export interface Letter {
   readonly text: string;
   /** PDFium's handle of the text object that has it. */
   readonly object: number;
+  /** The CRC-32 of its font's program, or `noProgram`. */
+  readonly font: number;
   /** Around its strokes. */
   readonly box: Box;
-  /** The part of `box` that must show. A bar over the middle of a line hides it, even if the letters' ends stick out. */
+  /** This must show too. A bar over the middle of a line hides it, even if the letters' ends stick out. */
   readonly core: Box;
   /** Its width, by the height of its line. */
   readonly cell: Box;
@@ -25,7 +29,7 @@ export interface Letter {
 }
 
 /** What the letters of one text object share. */
-type TextStyle = Pick<Letter, "angle" | "isPainted"> & { readonly isLevel: boolean };
+type TextStyle = Pick<Letter, "font" | "angle" | "isPainted"> & { readonly isLevel: boolean };
 
 export interface PageObjects {
   /** PDFium's handles. */
@@ -36,7 +40,7 @@ export interface PageObjects {
 
 const [textType, imageType, formType] = [1, 3, 5];
 const invisibleMode = 3;
-/** Points. A letter as thin as this may be drawn a pixel beside its box. */
+/** Points. A letter, or the stem of an "r", that is as thin as this may be drawn a pixel beside its box. */
 const thinStroke = 1.5;
 /** Other characters may be empty there, as "=" and "二" are. */
 const hasStrokesAtMidHeight = /[\d\p{sc=Latin}]/u;
@@ -66,8 +70,15 @@ export function listObjects(page: number): PageObjects {
   return { texts, pictureArea };
 }
 
-/** @returns `hasStrayText` if PDFium skips some text, since it has no size */
-export function readWords(page: number, texts: readonly number[]): { words: Letter[][]; hasStrayText: boolean } {
+export interface PageWords {
+  readonly words: readonly Letter[][];
+  /** All that the page uses. */
+  readonly fonts: Iterable<number>;
+  /** The fonts of the text that PDFium skips, since that text has no size. */
+  readonly strayFonts: readonly number[];
+}
+
+export function readWords(page: number, texts: readonly number[]): PageWords {
   // A mark can replace an object's letters by any other text.
   for (const object of texts)
     for (let marks = call("FPDFPageObj_CountMarks", object); marks > 0; marks--) {
@@ -75,11 +86,15 @@ export function readWords(page: number, texts: readonly number[]): { words: Lett
       call("FPDFPageObjMark_RemoveParam", object, mark, toCString("ActualText"));
     }
 
+  const fonts = new Map<number, number>();
+  const fontOf = (object: number) => fonts.getOrInsertComputed(call("FPDFTextObj_GetFont", object), identifyFont);
   const textPage = call("FPDFText_LoadPage", page);
   const words: Letter[][] = [[]];
   const styles = new Map<number, TextStyle>();
+  const styleOf = (object: number, index: number): TextStyle =>
+    styles.getOrInsertComputed(object, () => readStyle(textPage, index, object, fontOf(object)));
   for (let index = 0, count = call("FPDFText_CountChars", textPage); index < count; index++) {
-    const letter = readLetter(textPage, index, styles);
+    const letter = readLetter(textPage, index, styleOf);
     const word = words.at(-1) as Letter[];
     const previous = word.at(-1);
     if (letter === undefined) words.push([]);
@@ -88,8 +103,13 @@ export function readWords(page: number, texts: readonly number[]): { words: Lett
   }
   call("FPDFText_ClosePage", textPage);
 
-  const hasStrayText = texts.some((object) => !styles.has(object) && areaScaleOf(object) < 1e-8);
-  return { words: words.filter((word) => word.length > 0), hasStrayText };
+  const strayFonts = texts.filter((object) => !styles.has(object) && areaScaleOf(object) < 1e-8).map(fontOf);
+  return { words: words.filter((word) => word.length > 0), fonts: new Set(texts.map(fontOf)), strayFonts };
+}
+
+function identifyFont(font: number): number {
+  if (call("FPDFFont_GetIsEmbedded", font) !== 1) return noProgram;
+  return crc32(readBytes((address, size, sizeAt) => call("FPDFFont_GetFontData", font, address, size, sizeAt)));
 }
 
 function continuesWord(previous: Letter, letter: Letter): boolean {
@@ -97,13 +117,17 @@ function continuesWord(previous: Letter, letter: Letter): boolean {
   return letter.isPainted === previous.isPainted && distance <= 2 * letter.size;
 }
 
-function readStyle(textPage: number, index: number, object: number): TextStyle {
+function readStyle(textPage: number, index: number, object: number, font: number): TextStyle {
   const [a = 1, b = 0] = readFloats(6, (at) => call("FPDFText_GetMatrix", textPage, index, at));
-  return { angle: Math.atan2(b, a), isLevel: Math.abs(a) >= Math.abs(b), isPainted: isPaintedText(object) };
+  return { font, angle: Math.atan2(b, a), isLevel: Math.abs(a) >= Math.abs(b), isPainted: isPaintedText(object) };
 }
 
-/** Undefined for white space. @param styles by text object; it gets the style of this letter's object */
-function readLetter(textPage: number, index: number, styles: Map<number, TextStyle>): Letter | undefined {
+/** Undefined for white space. */
+function readLetter(
+  textPage: number,
+  index: number,
+  styleOf: (object: number, index: number) => TextStyle,
+): Letter | undefined {
   const code = call("FPDFText_GetUnicode", textPage, index);
   const isHyphen = code < 0x20 && call("FPDFText_IsHyphen", textPage, index) === 1;
   const text = isHyphen ? "-" : String.fromCodePoint(Math.min(code >>> 0, 0x10ffff));
@@ -114,15 +138,16 @@ function readLetter(textPage: number, index: number, styles: Map<number, TextSty
     call("FPDFText_GetCharBox", textPage, index, at, at + 8, at + 16, at + 24),
   );
   const [x1 = 0, y2 = 0, x2 = 0, y1 = 0] = readFloats(4, (at) => call("FPDFText_GetLooseCharBox", textPage, index, at));
-  const { angle, isLevel, isPainted } = styles.getOrInsertComputed(object, () => readStyle(textPage, index, object));
+  const { font, angle, isLevel, isPainted } = styleOf(object, index);
   const hasStrokes = right - left > 0.05 && top - bottom > 0.05;
-  const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && isEmbedded(object);
+  const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && font !== noProgram;
   const xMargin = right - left < thinStroke ? thinStroke / 2 : 0;
   const yMargin = top - bottom < thinStroke ? thinStroke / 2 : 0;
   const box: Box = [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin];
   return {
     text,
     object,
+    font,
     box,
     core: hasStrokesAtMidHeight.test(text) ? middleOf(box, isLevel) : box,
     cell: [x1, y1, x2, y2],
@@ -136,11 +161,9 @@ function readLetter(textPage: number, index: number, styles: Map<number, TextSty
 /** The middle half of a letter's height. */
 function middleOf([left, bottom, right, top]: Box, isLevel: boolean): Box {
   const quarter = (isLevel ? top - bottom : right - left) / 4;
-  return isLevel ? [left, bottom + quarter, right, top - quarter] : [left + quarter, bottom, right - quarter, top];
+  const [x, y] = isLevel ? [-thinStroke / 2, quarter] : [quarter, -thinStroke / 2];
+  return [left + x, bottom + y, right - x, top - y];
 }
-
-const isEmbedded = (object: number): boolean =>
-  call("FPDFFont_GetIsEmbedded", call("FPDFTextObj_GetFont", object)) === 1;
 
 /** Its letters are in the order in which they stand on the line, as readers expect of a script that runs leftward too. */
 export function toPlacedWord(word: readonly Letter[]): PlacedWord {

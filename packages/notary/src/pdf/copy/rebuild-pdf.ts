@@ -27,6 +27,7 @@ import { hasContentOutsidePages, hasOnlyPages } from "./other-content.ts";
 import { createPageCanvas } from "./page-canvas.ts";
 import { memberOf } from "./source-pdf.ts";
 import type { PageSurvey } from "./survey-page.ts";
+import { findHarmlessFonts } from "./telling-fonts.ts";
 import { addTextLayer, layerFontName } from "./text-layer.ts";
 
 export interface RebuiltPdf {
@@ -47,10 +48,9 @@ const turnBack = ["1 0 0 1 0 0", "0 1 -1 0 1 0", "-1 0 0 -1 1 1", "0 -1 1 0 0 1"
 /** @param surveys of each page @throws MALFORMED_REQUEST */
 export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[]): Promise<RebuiltPdf> {
   const source = createPdfReader(await withDocument(file, saveDocument));
-  const hasHiddenWords = surveys.some((survey) => survey.hasHiddenWords);
   const state: CopyState = {
     source,
-    allowsFontStreams: !hasHiddenWords,
+    isFontHarmless: findHarmlessFonts(surveys.map(({ firstUses }) => firstUses)),
     copies: new Map(),
     streamData: new Map(),
     wholeStreams: new Set(),
@@ -85,7 +85,7 @@ export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[
   editor.save();
 
   const picturePages = pages.flatMap(({ content }, index) => (content instanceof NotCopyable ? [index + 1] : []));
-  const isAnyHidden = hasHiddenWords || pages.some(({ content }) => content instanceof HiddenContent);
+  const isAnyHidden = pages.some(({ survey, content }) => survey.hasHiddenWords || content instanceof HiddenContent);
   return {
     pdf: Buffer.concat(editor.chunks),
     picturePages,

@@ -6,6 +6,7 @@ import type { PDFiumDocument, PDFiumPage } from "@hyzyla/pdfium";
 import type { Box } from "../pades/page-strip.ts";
 import { call, handleOf, loadPage, readFloats, toCString, withDocument } from "../scan/pdfium.ts";
 import { isPaintedText, type Letter, listObjects, type PageObjects, readWords, toPlacedWord } from "./page-words.ts";
+import { type FirstUses, listFirstUses } from "./telling-fonts.ts";
 import type { PlacedWord } from "./text-layer.ts";
 
 export interface PageSurvey {
@@ -22,6 +23,7 @@ export interface PageSurvey {
   readonly recognizedWords: readonly PlacedWord[];
   /** Whether it has words that are neither. */
   readonly hasHiddenWords: boolean;
+  readonly firstUses: FirstUses;
 }
 
 /** Pixels for a point, on a page of up to `maxPixels`. */
@@ -60,7 +62,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
   }
 
   const objects = listObjects(handleOf(page));
-  const { words, hasStrayText } = readWords(handleOf(page), objects.texts);
+  const { words, fonts, strayFonts } = readWords(handleOf(page), objects.texts);
   const letters = words.flat();
   const whole = letters.length > 0 ? await render(page, box) : undefined;
   const hidden = whole === undefined ? new Set<Letter>() : await findHiddenLetters(page, letters, whole);
@@ -75,11 +77,14 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     !!bare && (unseen.length > shown.length || !word[0]?.isPainted) && liesOnPrint(bare, word);
   const recognized = unseen.filter(isRecognized);
 
-  const isAllShown = !hasStrayText && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
+  const isAllShown = strayFonts.length === 0 && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
   const isAnyShown = isAllShown || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
   const partly = isAnyShown ? "some" : "none";
   page.close();
 
+  // A program that recognizes text also takes some specks for words.
+  const hasHiddenWords = unseen.length - recognized.length > recognized.length / 10;
+  const hiddenWords = new Set(hasHiddenWords ? unseen : []).difference(new Set(recognized));
   return {
     box,
     turns,
@@ -87,8 +92,8 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     shownText: isAllShown ? "all" : partly,
     shownWords: shown.map(toPlacedWord),
     recognizedWords: recognized.map(toPlacedWord),
-    // A program that recognizes text also takes some specks for words.
-    hasHiddenWords: unseen.length - recognized.length > recognized.length / 10,
+    hasHiddenWords,
+    firstUses: listFirstUses({ words, fonts, strayFonts }, hiddenWords),
   };
 }
 
@@ -192,7 +197,8 @@ async function findHiddenLetters(page: PDFiumPage, letters: readonly Letter[], w
     const { data } = await renderWithout(page, whole.box, [...new Set(own.map(({ object }) => object))]);
     const differs = (at: number): boolean =>
       Math.abs((data[at] as number) - (whole.data[at] as number)) >= minDifference;
-    for (const letter of own) if (!somePixel(whole, letter.core, 0, differs)) hidden.add(letter);
+    for (const letter of own)
+      if (!somePixel(whole, letter.core, 0, differs) || !somePixel(whole, letter.box, 0, differs)) hidden.add(letter);
   }
 
   for (const letter of letters) {

@@ -7,6 +7,7 @@ type NativeFunction = (...args: number[]) => number;
 
 interface PdfiumModule {
   readonly HEAPU8: Uint8Array;
+  readonly HEAPU32: Uint32Array;
   readonly HEAPF32: Float32Array;
   readonly HEAPF64: Float64Array;
   readonly wasmExports: Readonly<Record<string, NativeFunction>>;
@@ -80,6 +81,16 @@ function readScratch(heap: ArrayLike<number> | undefined, first: number, count: 
   const numbers: number[] = [];
   for (let index = 0; index < count; index++) numbers.push(heap?.[first + index] ?? 0);
   return numbers;
+}
+
+/** Returns the bytes of a call that takes a buffer, its size, and the address to which it writes the size that it needs. */
+export function readBytes(write: (address: number, size: number, sizeAddress: number) => number): Uint8Array {
+  const size = write(0, 0, scratch) ? (pdfium.HEAPU32[scratch / 4] as number) : 0;
+  const address = call("malloc", size);
+  write(address, size, scratch);
+  const bytes = pdfium.HEAPU8.slice(address, address + size);
+  call("free", address);
+  return bytes;
 }
 
 /** The address of a short ASCII string, until the next call of this module. */
