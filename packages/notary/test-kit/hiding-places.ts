@@ -1,5 +1,6 @@
 /** One-page deeds, each of which holds a marker in one place that its page does not show. */
 import { execFileSync } from "node:child_process";
+import { readFileSync } from "node:fs";
 import { constants, deflateSync, inflateSync } from "node:zlib";
 
 export const marker = "SSN078051120";
@@ -73,7 +74,7 @@ const grayHead = `/Subtype/Image/Width ${marker.length}/Height 1/BitsPerComponen
 const [secretPicture, plainPixels] = [compressed(grayHead, marker), "x".repeat(marker.length)];
 const bilevelHead = "/Subtype/Image/Width 8/Height 8/BitsPerComponent 1/ColorSpace/DeviceGray";
 const drawPicture = "q 120 0 0 20 72 500 cm /P Do Q";
-const pictured = (objects: readonly string[], content = drawPicture): DeedParts => ({
+export const pictured = (objects: readonly string[], content = drawPicture): DeedParts => ({
   resources: "/XObject<</P 6 0 R>>",
   content,
   objects,
@@ -90,7 +91,7 @@ function jpegWith({ before = "", after = "" }): string {
 }
 
 /** Eight by eight gray pixels, with the marker as a comment and as metadata (ITU-T T.800 annexes A and I). */
-function createJpeg2000(): string {
+export function createJpeg2000(space = "/ColorSpace/DeviceGray"): string {
   const fromHex = (hex: string): string => Buffer.from(hex, "hex").toString("latin1");
   const box = (type: string, body: string): string => `\0\0\0${String.fromCharCode(body.length + 8)}${type}${body}`;
   const header = box("ihdr", fromHex("0000000800000008000107070000")) + box("colr", fromHex("01000000000011"));
@@ -98,7 +99,7 @@ function createJpeg2000(): string {
   const coding = segment("R", fromHex("00000001000004040001")) + segment("\\", "@@");
   const pixels = `\xffO${size}${coding}${segment("d", `\0\x01${marker}`)}${fromHex("ff90000a00000000000f0001ff9380ffd9")}`;
   const head = box("jP  ", "\r\n\x87\n") + box("ftyp", "jp2 \0\0\0\0jp2 ") + box("jp2h", header);
-  const entries = "/Subtype/Image/Width 8/Height 8/BitsPerComponent 8/ColorSpace/DeviceGray/Filter/JPXDecode";
+  const entries = `/Subtype/Image/Width 8/Height 8/BitsPerComponent 8${space}/Filter/JPXDecode`;
   return streamOf(entries, head + box("xml ", marker) + box("jp2c", pixels));
 }
 
@@ -113,6 +114,23 @@ export const scannedPage = (content: string): DeedParts =>
     ],
     `q 612 0 0 680 0 0 cm /P Do Q ${content}`,
   );
+
+/** Page 1 has `firstPage`, with the font /F1 that is not embedded and the embedded font /F2. Page 2 uses only /F2. */
+export function createDeedWithFont(firstPage: string): Buffer {
+  const program = readFileSync(new URL(import.meta.resolve("@uswds/uswds/fonts/public-sans/PublicSans-Regular.ttf")));
+  const descriptor = "<</Type/FontDescriptor/FontName/PublicSans/Flags 32/FontFile2 7 0 R>>";
+  return createDeed({
+    kids: "3 0 R 8 0 R",
+    resources: "/Font<</F1 5 0 R/F2 6 0 R>>",
+    content: firstPage,
+    objects: [
+      `<</Type/Font/Subtype/TrueType/BaseFont/PublicSans/Encoding/WinAnsiEncoding/FontDescriptor ${descriptor}>>`,
+      compressed("", program.toString("latin1")),
+      "<</Type/Page/Parent 2 0 R/MediaBox[0 0 612 792]/Contents 9 0 R/Resources<</Font<</F2 6 0 R>>>>>>",
+      compressed("", "BT /F2 12 Tf 72 700 Td (Lot 1234567890) Tj ET"),
+    ],
+  });
+}
 
 const places: Readonly<Record<string, DeedParts>> = {
   "an attachment": { catalog: `/Names<</EmbeddedFiles<</Names[(loan)${fileSpec}]>>>>`, objects: [file] },
@@ -180,6 +198,7 @@ const places: Readonly<Record<string, DeedParts>> = {
   "text that was whited out and typed over": {
     content: `${secret} 1 g 70 595 120 20 re f 0 g ${textAt(72, 600, "MMMMMMMMMM")}`,
   },
+  "text whose feet stick out of a bar over one letter": { content: `${secret} 95.5 602 8 9 re f` },
   "text under a black annotation": {
     content: secret,
     page: "/Annots[<</Subtype/Square/Rect[70 595 190 615]/IC[0 0 0]/C[0 0 0]>>]",
