@@ -117,7 +117,7 @@ export const scannedPage = (content: string): DeedParts =>
 
 /** Page 1 has `firstPage`, with the font /F1 that is not embedded and the embedded font /F2. Page 2 uses only /F2. */
 export function createDeedWithFont(firstPage: string): Buffer {
-  const program = readFileSync(new URL(import.meta.resolve("@uswds/uswds/fonts/public-sans/PublicSans-Regular.ttf")));
+  const program = readFileSync(new URL(import.meta.resolve("@uswds/uswds/fonts/public-sans/PublicSans-Thin.ttf")));
   const descriptor = "<</Type/FontDescriptor/FontName/PublicSans/Flags 32/FontFile2 7 0 R>>";
   return createDeed({
     kids: "3 0 R 8 0 R",
