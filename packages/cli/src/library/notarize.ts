@@ -91,14 +91,23 @@ async function notarizeWithToken(path: string, claims: FileClaims, options: Nota
   if (problem !== undefined) throw problem;
   const earlier = status === "proven" ? readProof(proofPath).statement : undefined;
   const storedClaims = { ...claims, ...planned, ...omitUndefined({ subject: earlier?.subject }) };
-  await using stream = createReadStream(path, { highWaterMark: 1024 * 1024 });
-  const stored = await storeWithToken(size === 0 ? new Uint8Array() : stream, storedClaims, options, digest);
+  const stored = await storeWithToken(
+    size === 0 ? new Uint8Array() : readFileChunks(path),
+    storedClaims,
+    options,
+    digest,
+  );
 
   // The earlier proof may be another issuer's, and the result must name the entry that the file is stored with.
   const { object, index } = stored;
   if (earlier !== undefined && equalBytes(earlier.entry, parseProofFile(stored.proof).statement.entry))
     return { ...toNotarized({ status: "already", proofPath, digest }), index, object };
   return { ...toNotarized(withNotes(writeProof(file, options.out, digest, stored), stored)), object };
+}
+
+/** The file is opened when the first chunk is needed, and is closed when the reader stops. */
+async function* readFileChunks(path: string): AsyncGenerator<Uint8Array> {
+  yield* createReadStream(path, { highWaterMark: 1024 * 1024 });
 }
 
 /** Whether the file needs a new proof, and under which record number. @throws if its proof is in the way */
