@@ -161,21 +161,17 @@ async function notarize(output: HeldOutput, options: Options, paths: readonly st
   const files = walk(events.walkEvents, manifest?.addManifest ?? skipManifest);
   const { recordClass, purpose = "storing" } = options;
   const journal = createUploadJournal(dataDir, server);
+  const runFiles = listedFiles === undefined ? notarizePages : (await import("../notarize/list-pages.ts")).notarizeRows;
+  const runOptions = { ...notarizeOptions, server, data: dataDir };
   const stopError = options.store
-    ? await notarizePages(
+    ? await runFiles(
         storeFiles,
         files,
-        { ...notarizeOptions, connection, server, journal, purpose, ...(recordClass && { recordClass }) },
+        { ...runOptions, journal, purpose, ...(recordClass && { recordClass }) },
         events.fileEvents,
       )
-    : await notarizePages(notarizeFiles, files, notarizeOptions, events.fileEvents);
-  await manifest?.finish({
-    ...notarizeOptions,
-    server,
-    data: dataDir,
-    reason: options.reason,
-    exclude: options.exclude,
-  });
+    : await runFiles(notarizeFiles, files, runOptions, events.fileEvents);
+  await manifest?.finish({ ...runOptions, reason: options.reason, exclude: options.exclude });
   progress.finish();
   return summary.finish(stopError);
 }

@@ -5,6 +5,7 @@
  */
 import { existsSync } from "node:fs";
 import { type AttestryError, encodeHex } from "@attestry/core";
+import type { EntrySummary } from "@attestry/core/client";
 import { entrySourceOf, mayBeInForce } from "@attestry/core/internal/versions";
 import { manifestContentType } from "@attestry/core/manifest";
 import { asAttestryError } from "../file-errors.ts";
@@ -18,7 +19,7 @@ import { retryWhileUnavailable } from "./register-statements.ts";
 import { proofPathFor } from "./sign-file.ts";
 
 /** `notarizeFiles` or `storeFiles`. */
-type RunFiles<Options> = (
+export type RunFiles<Options> = (
   files: AsyncGenerator<FoundFile>,
   options: Options,
   events: NotarizeEvents,
@@ -27,8 +28,6 @@ type RunFiles<Options> = (
 /** The files of a run that have one record number. */
 interface Pages {
   count: number;
-  /** Set if a row of a list had its proof before this run. A row that was added since may be another document. */
-  isClosed?: true;
   /** The hashes of the files that have a result, in hexadecimal. */
   readonly hashes: string[];
   /** The files that have no result yet, each with the server's refusal if it was sent. */
@@ -58,7 +57,6 @@ export async function notarizePages<Options extends NotarizeFilesOptions>(
     const isOwn =
       stopError === undefined &&
       pages.count > 1 &&
-      !pages.isClosed &&
       (await hasOnlyThese(connection, subject, listHashes(pages)).catch((error: unknown) => {
         stopError = asAttestryError(error);
       }));
@@ -87,10 +85,7 @@ function sendFirstPages<Options extends NotarizeFilesOptions>(
 
   function findPages(file: FoundFile): Pages | undefined {
     const mayKeepNumber = options.force || options.revive;
-    const subject =
-      file.subject ??
-      options.subject ??
-      (mayKeepNumber ? readRecordNumber(proofPathFor(file, options.out)) : undefined);
+    const subject = options.subject ?? (mayKeepNumber ? readRecordNumber(proofPathFor(file, options.out)) : undefined);
     if (subject === undefined) return undefined;
     return pagesByNumber.getOrInsertComputed(subject, () => ({ count: 0, hashes: [], waiting: [] }));
   }
@@ -113,7 +108,6 @@ function sendFirstPages<Options extends NotarizeFilesOptions>(
     onOutcome(file, outcome) {
       const pages = pagesBySentFile.get(file);
       if ("digest" in outcome) pages?.hashes.push(encodeHex(outcome.digest));
-      if (pages !== undefined && outcome.status === "already" && file.subject !== undefined) pages.isClosed = true;
       const isTaken = outcome.status === "failed" && outcome.error.code === "POLICY_NUMBER_TAKEN";
       if (pages !== undefined && isTaken) pages.waiting.push({ file, refusal: outcome });
       else events.onOutcome(file, outcome);
@@ -137,14 +131,11 @@ export async function* hashEach(files: readonly FoundFile[]): AsyncGenerator<str
  * file. The hashes are read only as far as needed.
  */
 export async function hasOnlyThese(
-  { notary, identity: { issuer } }: IssuerConnection,
+  connection: IssuerConnection,
   subject: string,
   hashes: AsyncIterable<string>,
 ): Promise<boolean> {
-  const entries = await retryWhileUnavailable(() => entrySourceOf(notary).list({ subject, issuer }, Infinity));
-  const files = entries.filter(
-    (entry) => entry.subject === subject && mayBeInForce(entry) && entry.contentType !== manifestContentType,
-  );
+  const files = await listFilesInForce(connection, subject);
   const unmatched = new Set(files.map(({ hash, original }) => original ?? hash));
 
   for await (const hash of hashes) {
@@ -154,6 +145,17 @@ export async function hasOnlyThese(
   return unmatched.size === 0;
 }
 
-async function* yieldEach(files: readonly FoundFile[]): AsyncGenerator<FoundFile> {
+/** The issuer's entries under the record number that may be in force, except manifests. */
+export async function listFilesInForce(
+  { notary, identity: { issuer } }: IssuerConnection,
+  subject: string,
+): Promise<EntrySummary[]> {
+  const entries = await retryWhileUnavailable(() => entrySourceOf(notary).list({ subject, issuer }, Infinity));
+  return entries.filter(
+    (entry) => entry.subject === subject && mayBeInForce(entry) && entry.contentType !== manifestContentType,
+  );
+}
+
+export async function* yieldEach(files: readonly FoundFile[]): AsyncGenerator<FoundFile> {
   yield* files;
 }

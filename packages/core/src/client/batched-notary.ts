@@ -85,7 +85,7 @@ async function fetchHasCounter(send: Send): Promise<boolean> {
 }
 
 /** Sends one request at a time; the next one batches the lookups that arrived meanwhile. */
-function createStateBatcher(send: Send): (index: number) => Promise<EntryState | undefined> {
+export function createStateBatcher(send: Send): (index: number) => Promise<EntryState | undefined> {
   let pendingBatch: number[] | undefined;
   const lock = createLock();
   let batchResult = Promise.resolve<readonly EntryState[]>([]);

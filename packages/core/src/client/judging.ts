@@ -3,7 +3,13 @@
  */
 
 export type { EndReason } from "../statement/standing-marks.ts";
-export { type EntryState, maxEntryStates, reachNotaryForMany, withinRate } from "./batched-notary.ts";
+export {
+  createStateBatcher,
+  type EntryState,
+  maxEntryStates,
+  reachNotaryForMany,
+  withinRate,
+} from "./batched-notary.ts";
 export {
   type ConnectedNotary,
   type ConnectResult,
