@@ -1,9 +1,19 @@
 /** `notarize --manifest`: lists a folder's files once all have their proofs, and notarizes that list. */
 import { existsSync, statSync } from "node:fs";
 import { join, relative, resolve, sep } from "node:path";
-import { AttestryError, defaultSubject, encodeHex, manifestName, type Relation, sha256 } from "@attestry/core";
+import {
+  AttestryError,
+  decodeHex,
+  defaultSubject,
+  encodeHex,
+  manifestName,
+  type Relation,
+  sha256,
+} from "@attestry/core";
+import { type EntrySummary, maxLookedUp, type NotaryClient } from "@attestry/core/client";
 import { reachNotary } from "@attestry/core/client/judge";
 import { withListedMark } from "@attestry/core/internal/proofs";
+import { entrySourceOf, hasEnded, mayBeInForce } from "@attestry/core/internal/versions";
 import {
   compareManifest,
   encodeManifest,
@@ -27,7 +37,7 @@ import { listDifferences } from "../verify/manifest-tracker.ts";
 import { type FileOutcome, writeProof } from "./file-outcome.ts";
 import type { NotarizeEvents, NotarizeFilesOptions } from "./notarize-files.ts";
 import { readProofStatus } from "./proof-status.ts";
-import { registerStatement } from "./register-statements.ts";
+import { registerStatement, retryWhileUnavailable } from "./register-statements.ts";
 import { newProofPathFor, proofPathFor, signDigest } from "./sign-file.ts";
 
 export interface NotarizeRunEvents {
@@ -193,16 +203,33 @@ async function checkEarlierManifest(
   const isValid = verdict === "verified" && !isUnanswered;
   const report = isValid ? compareManifest({ path: manifestName, bytes, statement, files }) : undefined;
   if (manifestVerdict(report) === "verified") return { status: "already", proofPath, digest };
-  const isSameIssuer = statement?.issuer === (await connection).identity.issuer;
-  const obstacle = describeObstacle(report, isSameIssuer);
+
+  const { notary, identity } = await connection;
+  const newest = statement && entry && (await findNewestSuccessor(notary, statement.issuer, entry.leafHash));
+  const obstacle =
+    newest !== undefined && mayBeInForce(newest)
+      ? `a newer manifest is in force (entry ${newest.index}), and this one would replace it`
+      : describeObstacle(report, statement?.issuer === identity.issuer);
   if (obstacle !== undefined && reason === undefined)
     throw manifestError(file, `was not replaced: ${obstacle}. If that is intended, add --reason WHY.`);
   if (statement?.contentType !== manifestContentType || entry === undefined) return {};
 
   const number = statement.subject === defaultSubject(statement.digest) ? {} : { subject: statement.subject };
   // An entry ends only once. A folder has an ended manifest after a restore from its backup, or an interrupted run.
-  if (verdict === "superseded" || verdict === "revoked") return number;
-  return { ...number, relation: { kind: "supersedes", target: entry.leafHash, reason: reason ?? "files were added" } };
+  if (newest === undefined ? verdict === "superseded" || verdict === "revoked" : hasEnded(newest)) return number;
+  const target = newest === undefined ? entry.leafHash : decodeHex(newest.leafHash);
+  return { ...number, relation: { kind: "supersedes", target, reason: reason ?? "files were added" } };
+}
+
+/** Follows the issuer's replacements from the entry with that leaf hash. Undefined if it was never replaced. */
+async function findNewestSuccessor(
+  notary: NotaryClient,
+  issuer: string,
+  relatesTo: Uint8Array,
+): Promise<EntrySummary | undefined> {
+  const endings = await retryWhileUnavailable(() => entrySourceOf(notary).list({ relatesTo, issuer }, maxLookedUp));
+  const successor = endings.find(({ relation }) => relation?.kind === "supersedes");
+  return successor && ((await findNewestSuccessor(notary, issuer, decodeHex(successor.leafHash))) ?? successor);
 }
 
 function describeObstacle(report: ManifestReport | undefined, isSameIssuer: boolean): string | undefined {
