@@ -58,7 +58,7 @@ const remedies: Partial<Record<ErrorCode, string>> = {
     "If this is another page of that record, add --add-page. If it is a new version, notarize it with --supersedes PROOF --reason WHY.",
 };
 
-function withRemedy(error: AttestryError): AttestryError {
+export function withRemedy(error: AttestryError): AttestryError {
   const { code, message, data } = error;
   return code in remedies ? new AttestryError(code, `${message} ${remedies[code]}`, { data }) : error;
 }

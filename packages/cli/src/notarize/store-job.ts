@@ -1,8 +1,18 @@
 /** One file on its way into the vault, and the steps that are the same whether it is sent in a batch or in parts. */
 import { basename, resolve } from "node:path";
-import { decodeBase64, encodeHex, equalBytes, parseProofFile, parseStatement } from "@attestry/core";
+import {
+  AttestryError,
+  decodeBase64,
+  encodeHex,
+  equalBytes,
+  leafHash,
+  type ProofFile,
+  parseProofFile,
+  parseStatement,
+} from "@attestry/core";
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
+import { describeEnding, entrySourceOf } from "@attestry/core/internal/versions";
 import { defaultSubject } from "@attestry/core/signing";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import type { PartReader } from "../files/part-reader.ts";
@@ -12,7 +22,7 @@ import { endEntries, type FileReplacement } from "./end-entries.ts";
 import { erasedError } from "./erased-error.ts";
 import type { RegistrationNotes } from "./file-outcome.ts";
 import { readProofStatus } from "./proof-status.ts";
-import { encodeForResubmission, type RegisteredFile } from "./register-statements.ts";
+import { encodeForResubmission, type RegisteredFile, withRemedy } from "./register-statements.ts";
 import { proofPathFor, signDigest } from "./sign-file.ts";
 import type { StoreFilesOptions, StoreRun, VaultConnection } from "./store-run.ts";
 import type { JournalEntry } from "./upload-journal.ts";
@@ -68,6 +78,25 @@ export async function checkErasure({ file, options, run }: StoreJob, digest: Uin
   const { isErased } = await run.findEarlierUploads(encodeHex(digest));
   if (isErased && !options.revive) throw erasedError(file.path);
   return isErased;
+}
+
+/**
+ * The server accepts any statement that it already has, so it would store a file with a proof that has ended.
+ * @throws POLICY_WITHDRAWN
+ */
+export async function checkProofInForce(
+  { connection, run }: StoreJob,
+  { statement, receipts }: ProofFile,
+): Promise<void> {
+  const entryHash = leafHash(statement.entry);
+  const state = receipts[0] && (await run.fetchEntryState(receipts[0].index));
+  if (state?.leafHash === encodeHex(entryHash) && !state.hasLater) return;
+
+  const search = () => entrySourceOf(connection.notary).list({ relatesTo: entryHash, issuer: statement.issuer }, 1);
+  const [ending] = await run.withRetries(() => run.askInTurn(search));
+  if (ending === undefined) return;
+  const message = `This file was ${describeEnding(ending)}, so it was not stored.`;
+  throw withRemedy(new AttestryError("POLICY_WITHDRAWN", message));
 }
 
 /** The statement that an interrupted run may have registered, unless this run would sign other claims. */

@@ -4,6 +4,8 @@
  */
 import { type AttestryError, isAttestryError } from "@attestry/core";
 import type { EarlierUploads, FileBatch, VaultClient, VaultObject } from "@attestry/core/client";
+import { createStateBatcher, type EntryState } from "@attestry/core/client/judge";
+import { createSend } from "@attestry/core/internal/http";
 import { isTransientUploadError, maxBatchFiles } from "@attestry/core/internal/store";
 import { retry } from "@attestry/core/retry";
 import { batchCalls } from "@attestry/platform/internal/batch-calls";
@@ -40,6 +42,8 @@ export interface StoreRun {
   findEarlierUploads(sha256: string): Promise<EarlierUploads>;
   register(statement: Uint8Array): Promise<RegisteredFile>;
   storeSmallFile(file: SmallFile): Promise<VaultObject>;
+  /** Undefined if the server does not say. */
+  fetchEntryState(index: number): Promise<EntryState | undefined>;
   /** Limits how many files are sent in parts at once. */
   readonly uploadInTurn: InTurn;
   /** Limits the other requests that a file makes by itself. */
@@ -74,6 +78,7 @@ export function createStoreRun(
       return results.map((result) => ("error" in result ? result.error : result));
     }),
     storeSmallFile: inBatches((files: readonly SmallFile[]) => storeBatches(connection.vault, files, options)),
+    fetchEntryState: createStateBatcher(createSend({ url: options.server })),
     uploadInTurn: createTurns(),
     askInTurn: createTurns(),
 

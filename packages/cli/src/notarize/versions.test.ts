@@ -61,6 +61,33 @@ test("a revoked file that was renamed is named and skipped, until --revive regis
   assert.deepEqual((await verifyFile(other, user)).warnings, []);
 });
 
+test("a revoked file is not stored with the proof that is beside it, and does not pass as notarized", async () => {
+  const [small, large] = ["ended/small.txt", "ended/large.txt"];
+  write(small);
+  write(large, new Uint8Array(300_000));
+  write("ended/valid.txt");
+  await attestry("notarize", "ended");
+  for (const name of [small, large]) await attestry("revoke", name, "--reason", reason);
+
+  const folderRun = await attestryJson("notarize", "ended", "--store");
+  assert.deepEqual(
+    [folderRun.code, folderRun.values.map(({ status }) => status).sort()],
+    [0, ["notarized", "withdrawn", "withdrawn"]],
+  );
+  for (const name of [small, large]) {
+    const { code, stderr } = await attestry("notarize", name, "--store");
+    assert.deepEqual([code, /is skipped\. .*revoked.*--revive/s.test(stderr)], [2, true]);
+    await assert.rejects(notarize(join(home, name), { ...signers.key, store: true }), { code: "POLICY_WITHDRAWN" });
+  }
+  assert.equal((await attestryJson("notarize", small, "--store", "--revive")).values[0].wasWithdrawn, true);
+});
+
+test("with a token, the refusal of a large file is the error that the caller gets", async () => {
+  write("large.bin", new Uint8Array(9_000_000));
+  const options = { ...signers.token, store: true, token: "unknown" };
+  await assert.rejects(notarize(join(home, "large.bin"), options), { code: "POLICY_UNAUTHORISED" });
+});
+
 test("--force on a folder revives nothing, keeps each record number, and adds no second version", async () => {
   const subjectOf = (name: string) => parseProofFile(read(`${name}.proof`)).statement.subject;
   for (const [store, folder] of [
