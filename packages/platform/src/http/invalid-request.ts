@@ -67,7 +67,7 @@ function describeAccepted(keyword: string, schema: JsonSchema): string {
     if (minimum !== undefined && maximum !== undefined) return `${numberText} from ${minimum} to ${maximum}`;
     return minimum === undefined ? numberText : `${numberText} from ${minimum} on`;
   }
-  if (description !== undefined) return `this: ${description}`;
+  if (type !== "boolean" && description !== undefined) return `this: ${description}`;
   return typeDescriptions[type ?? ""] ?? "something of another form";
 }
 
