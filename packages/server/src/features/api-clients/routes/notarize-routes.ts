@@ -8,6 +8,7 @@ import {
   parseProofFile,
   sealPdf,
   sha256,
+  tidyText,
 } from "@attestry/core";
 import { parseScope } from "@attestry/core/internal/versions";
 import { principalOf } from "@attestry/notary/internal/access";
@@ -165,7 +166,8 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
       asApiClient(request, async (apiClientRequest) => {
         const pdf = parsePdf(request.body.pdf);
         await checkPdf(pdf);
-        const { subject, revive, addPage } = request.body;
+        const { revive, addPage } = request.body;
+        const subject = request.body.subject && tidyText(request.body.subject);
         const file = { digest: sha256(pdf), subject, contentType: "application/pdf", revive, addPage };
         const result = await signing.notarize(apiClientRequest, file);
         return { ...toNotarizedJson(result), pdf: toBase64(sealPdf(pdf, result.proof)) };
@@ -174,7 +176,8 @@ export async function notarizeRoutes(app: FastifyInstance, context: ApiClientRou
 }
 
 function toFileDescription(file: Static<typeof notarizeBody>): FileDescription {
-  const { subject, contentType, revive = file.force, addPage } = file;
+  const { contentType, revive = file.force, addPage } = file;
+  const subject = file.subject && tidyText(file.subject);
   const original = file.original === undefined ? undefined : Buffer.from(file.original, "hex");
   return { digest: Buffer.from(file.sha256, "hex"), subject, contentType, original, revive, addPage };
 }
