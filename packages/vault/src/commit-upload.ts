@@ -4,13 +4,14 @@ import type { UploadContent, UploadRow } from "./catalogue/catalogue.ts";
 import { checkActor, type FirstEvent } from "./custody-event-logger.ts";
 import { checkObjectId } from "./objects/object-store.ts";
 import { requireContent, type StoreOnce } from "./repeated-uploads.ts";
-import { retentionEndFor } from "./retention.ts";
+import { defaultRecordClass, retentionEndFor } from "./retention.ts";
 import type { SidecarLinks } from "./sidecar-links.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import type { UploadLocks } from "./upload-locks.ts";
 import { removeUpload } from "./upload-rows.ts";
 import type { Actor, StatementRef } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
+import { chooseVersionClass } from "./version-class.ts";
 
 export interface CommitDeps extends VaultDeps {
   readonly sidecarLinks: SidecarLinks;
@@ -43,18 +44,23 @@ export async function commitUpload(
     const isRepeat =
       statement instanceof Uint8Array &&
       equalBytes(parseStatement(statement).entry, (await statementAt(deps.notary, object.entryIndex)).entry);
-    if (!isRepeat) await registerStatement(deps, statement, object.contentHash);
+    if (!isRepeat) {
+      await readStatementAbout(deps, statement, object.contentHash);
+      await registerStatement(deps, statement);
+    }
     return requireContent(deps, object);
   }
 
   async function commitLocked(lockedRow: UploadRow): Promise<ProvedObject> {
     const { content, ...row } = await deps.uploadReader.prove(lockedRow);
     if (content === undefined) throw new AttestryError("CONFLICT_UPLOAD", "The upload is not complete yet.");
-    const recordClass = (statement instanceof Uint8Array ? undefined : statement.recordClass) ?? row.recordClass;
-    retentionEndFor(deps.recordClasses(), recordClass, 0); // a record class that no longer exists is refused before anything is registered
-    const entry = await registerStatement(deps, statement, content.hash);
+    const claims = await readStatementAbout(deps, statement, content.hash);
+    const namedClass = (statement instanceof Uint8Array ? undefined : statement.recordClass) ?? row.recordClass;
+    const recordClass = await chooseVersionClass(deps, claims, namedClass); // may refuse, so it precedes the entry
+    const entryIndex = await registerStatement(deps, statement);
     await deps.issuer.notaryState.log.refresh();
-    return commitRow(deps, { row: { ...row, content, recordClass }, ...entry, actor }, deps.eventLogger.logFirstEvent);
+    const commit = { row: { ...row, content, recordClass }, entryIndex, subject: claims.subject, actor };
+    return commitRow(deps, commit, deps.eventLogger.logFirstEvent);
   }
 
   try {
@@ -73,7 +79,7 @@ export async function commitRow(
   logEvent: (event: FirstEvent) => Promise<ProvedObject>,
 ): Promise<ProvedObject> {
   const { row, subject, entryIndex, actor } = commit;
-  const { id, recordClass, contentType, content } = row;
+  const { id, recordClass = defaultRecordClass, contentType, content } = row;
   const file = {
     id,
     subject,
@@ -107,7 +113,7 @@ export function toFirstEvent(
     facts,
   }: Commit & Pick<FirstEvent, "facts"> & { readonly isPaper: boolean },
 ): FirstEvent {
-  const { id: objectId, recordClass, contentType, storageId, header } = row;
+  const { id: objectId, recordClass = defaultRecordClass, contentType, storageId, header } = row;
   const { hash: contentHash, size, segments } = row.content;
   return {
     identity: { objectId, contentHash, subject },
@@ -121,23 +127,24 @@ export function toFirstEvent(
   };
 }
 
-/**
- * Registers the statement, or looks up its entry, and checks that it is about that content.
- * @throws VERIFY_DIGEST; the log's refusals
- */
-export async function registerStatement(
+/** @throws VERIFY_DIGEST if the statement is about other content */
+export async function readStatementAbout(
   { notary }: VaultDeps,
-  statement: StatementRef,
+  ref: StatementRef,
   hash: Uint8Array,
-): Promise<Pick<Commit, "entryIndex" | "subject">> {
-  const isSigned = statement instanceof Uint8Array;
-  const { digest, subject } = isSigned ? parseStatement(statement) : await statementAt(notary, statement.entryIndex);
-  if (!equalBytes(digest, hash)) throw new AttestryError("VERIFY_DIGEST");
-  if (!isSigned) return { entryIndex: statement.entryIndex, subject };
+): Promise<Statement> {
+  const statement = ref instanceof Uint8Array ? parseStatement(ref) : await statementAt(notary, ref.entryIndex);
+  if (!equalBytes(statement.digest, hash)) throw new AttestryError("VERIFY_DIGEST");
+  return statement;
+}
+
+/** Returns the statement's entry. @throws the log's refusals */
+async function registerStatement({ notary }: VaultDeps, statement: StatementRef): Promise<number> {
+  if (!(statement instanceof Uint8Array)) return statement.entryIndex;
   const [outcome] = (await notary.register([statement])).outcomes;
   if (outcome === undefined) throw new AttestryError("FATAL_INTERNAL");
   if ("error" in outcome) throw outcome.error;
-  return { entryIndex: outcome.index, subject };
+  return outcome.index;
 }
 
 async function statementAt(notary: VaultDeps["notary"], index: number): Promise<Statement> {

@@ -37,6 +37,7 @@ import { hasCaseLabels, upgradeCaseLabels } from "./upgrade/case-labels.ts";
 import type { Vault } from "./vault.ts";
 import type { VaultOptions } from "./vault-options.ts";
 import { createUploads } from "./vault-uploads.ts";
+import { findVersionClass } from "./version-class.ts";
 
 export type VaultComponents = CaseDeps & Pick<CustodyActionDeps, "binding">;
 
@@ -114,10 +115,15 @@ export async function createVault(
     chooseRecordClass: async ({ name, roles }, requestedClass) =>
       (roles.has("device") ? await readDeviceClass(issuer.notaryState, name, recordClasses()) : undefined) ??
       requestedClass,
+    findVersionClass: (entry) => findVersionClass(deps, entry),
     ...uploads,
     async beginUpload(upload) {
       checkNotReserved(upload.contentType);
       return uploads.beginUpload(upload);
+    },
+    async beginTemporaryUpload(upload) {
+      checkNotReserved(upload.contentType);
+      return uploads.beginTemporaryUpload(upload);
     },
     async commitUpload(id, statement, actor) {
       const object = await uploads.commitUpload(id, statement, actor);
@@ -158,6 +164,7 @@ export async function createVault(
     deriveKey: labels.deriveKey,
     onErased: (listener) => void erasureListeners.push(listener),
     rewrap: housekeeping.rewrap,
+    sweepTemporaryUploads: housekeeping.sweepTemporaryUploads,
     async sweep() {
       const sweepResult = await housekeeping.sweep();
       await runUpgrade();

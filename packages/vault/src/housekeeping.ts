@@ -2,13 +2,13 @@
 
 import { AttestryError } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import type { WrappedDataKey } from "./catalogue/catalogue.ts";
+import { temporaryUploadMetadata, type WrappedDataKey } from "./catalogue/catalogue.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { discardCiphertext } from "./objects/object-store.ts";
 import { paginate } from "./paginate.ts";
 import type { SweepSummary, Vault } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
-import type { Uploads } from "./vault-uploads.ts";
+import { temporaryUploadTtlMs, type Uploads } from "./vault-uploads.ts";
 
 export interface HousekeepingDeps extends VaultDeps {
   readonly abandon: Uploads["abandonUpload"];
@@ -16,13 +16,14 @@ export interface HousekeepingDeps extends VaultDeps {
 
 const pageSize = 500;
 
-export function createHousekeeping(deps: HousekeepingDeps): Pick<Vault, "sweep" | "rewrap"> {
+export function createHousekeeping(deps: HousekeepingDeps): Pick<Vault, "sweep" | "sweepTemporaryUploads" | "rewrap"> {
   const { catalogue, objects, eventLogger, abandon, clock, uploadTtlMs } = deps;
 
-  async function sweepUploads(): Promise<number> {
+  async function sweepUploads(metadata?: string): Promise<number> {
     let count = 0;
-    for await (const upload of paginate((after) => catalogue.listUploads(after, pageSize))) {
-      const cutoffMs = clock() - deps.unconfirmedSeconds() * 1000 - uploadTtlMs;
+    for await (const upload of paginate((after) => catalogue.listUploads(after, pageSize, metadata))) {
+      const ttlMs = upload.metadata === temporaryUploadMetadata ? temporaryUploadTtlMs : uploadTtlMs;
+      const cutoffMs = clock() - deps.unconfirmedSeconds() * 1000 - ttlMs;
       if (await abandon(upload, cutoffMs).catch(ignoreInUse)) count += 1;
     }
     return count;
@@ -43,6 +44,7 @@ export function createHousekeeping(deps: HousekeepingDeps): Pick<Vault, "sweep" 
       await eventLogger.recover();
       return { uploads: await sweepUploads(), orphans: await sweepObjects() };
     },
+    sweepTemporaryUploads: () => sweepUploads(temporaryUploadMetadata),
     rewrap: (onProgress, signal) => rewrap(deps, onProgress ?? (() => {}), signal),
   };
 }

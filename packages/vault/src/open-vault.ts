@@ -28,7 +28,10 @@ export type VaultLocation = KeysLocation;
 export interface OpenVaultOptions extends VaultLocation {
   /** Address of a database for catalogue and objects; default: the data folder. */
   readonly database?: string | undefined;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "issuers" | "state" | "origin" | "gate"> &
+  readonly notary: Pick<
+    Notary,
+    "register" | "entry" | "find" | "findReplaced" | "issuers" | "state" | "origin" | "gate"
+  > &
     Partial<Pick<Notary, "peers" | "storage" | "unconfirmedSeconds" | "addReadinessCheck">>;
   readonly issuer: NotaryIssuer;
   /** The record classes that administrators have set so far. */
@@ -123,6 +126,8 @@ export async function openVault({
   const sweep = async (): Promise<void> => logger.debug(await vault.sweep(), "vault swept");
   const sweepJob = scheduleOnLeader("cleaning up the vault", msPerDay, sweep, sweepNeeds);
   sweepJob.wake(60_000);
+  const uploadJob = scheduleOnLeader("removing stranded uploads", 30_000, vault.sweepTemporaryUploads, sweepNeeds);
+  uploadJob.wake(0);
   const disposalJob = scheduleOnLeader("erasing what was approved for disposal", 3_600_000, vault.disposeApproved);
   const finishJob = scheduleOnLeader("completing interrupted custody events", 2000, vault.finishLoggedEvents);
 
@@ -131,6 +136,7 @@ export async function openVault({
     earlierIssuers,
     close(): Promise<void> {
       void sweepJob.stop();
+      void uploadJob.stop();
       void disposalJob.stop();
       void finishJob.stop();
       return vault.close();
@@ -147,6 +153,7 @@ function withStoreCheck(vault: Vault, check: () => Promise<void>): Vault {
   return {
     ...vault,
     beginUpload: withCheck(vault.beginUpload),
+    beginTemporaryUpload: withCheck(vault.beginTemporaryUpload),
     appendToUpload: withCheck(vault.appendToUpload),
     completeUpload: withCheck(vault.completeUpload),
     commitUpload: withCheck(vault.commitUpload),

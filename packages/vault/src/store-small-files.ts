@@ -1,12 +1,13 @@
 /** Stores small files. Each is committed as an upload is, but those that arrive together share their writes. */
 import { type AttestryError, sha256 } from "@attestry/core";
 import { batchCalls } from "@attestry/platform/internal/system";
-import { type CommitDeps, type CompleteRow, commitRow, registerStatement } from "./commit-upload.ts";
+import { type CommitDeps, type CompleteRow, commitRow, readStatementAbout } from "./commit-upload.ts";
 import { checkActor, type FirstEvent, type SignedFirstEvent } from "./custody-event-logger.ts";
 import { toVaultObject } from "./object-lookup.ts";
 import type { ProvedObject } from "./state/object-reader.ts";
 import { checkNewUpload } from "./upload-rows.ts";
 import type { Vault } from "./vault.ts";
+import { chooseVersionClass } from "./version-class.ts";
 import { discardUploads, maxGroupSize, type WholeUpload, writeWholeUploads } from "./whole-uploads.ts";
 
 export function createFileStore(deps: CommitDeps): Vault["storeFile"] {
@@ -30,12 +31,14 @@ export function createFileStore(deps: CommitDeps): Vault["storeFile"] {
     const upload = { ...file, who: actor.who, hash: sha256(file.content) };
     checkActor(actor);
     checkNewUpload(deps, upload);
-    const entry = await registerStatement(deps, { entryIndex }, upload.hash);
+    const statement = await readStatementAbout(deps, { entryIndex }, upload.hash);
+    const recordClass = await chooseVersionClass(deps, statement, file.recordClass);
 
-    const row = await writeInGroup(upload);
+    const row = await writeInGroup({ ...upload, recordClass });
     using _readable = deps.uploadReader.keepOwn(row); // the commit may read its label and content
     try {
-      return toVaultObject(await commitRow(deps, { row, ...entry, actor }, (event) => logEvent(row, event)));
+      const commit = { row, entryIndex, subject: statement.subject, actor };
+      return toVaultObject(await commitRow(deps, commit, (event) => logEvent(row, event)));
     } catch (error) {
       await discardUploads(deps, [row]);
       throw error;

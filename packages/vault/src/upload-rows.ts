@@ -5,7 +5,7 @@ import { maxObjectSize } from "./format/segment-geometry.ts";
 import { createSegmentStream, type SegmentStream } from "./format/segment-stream.ts";
 import { wrapperIdOf } from "./keys/key-wrapper.ts";
 import { discardCiphertext, newObjectId } from "./objects/object-store.ts";
-import { defaultRecordClass, retentionEndFor } from "./retention.ts";
+import { retentionEndFor } from "./retention.ts";
 import type { BeginUploadOptions } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 
@@ -13,10 +13,10 @@ const maxMetadataLength = 16_384;
 
 /** @throws MALFORMED_REQUEST, POLICY_TOO_LARGE */
 export function checkNewUpload({ recordClasses }: VaultDeps, options: BeginUploadOptions): void {
-  const { who, recordClass = defaultRecordClass, contentType, size, metadata = "" } = options;
+  const { who, recordClass, contentType, size, metadata = "" } = options;
   checkCustodyText(who, "name");
   if (contentType !== undefined) checkCustodyText(contentType, "content type");
-  retentionEndFor(recordClasses(), recordClass, 0); // refuses a class that does not exist
+  if (recordClass !== undefined) retentionEndFor(recordClasses(), recordClass, 0); // refuses a class that does not exist
   if (metadata.length > maxMetadataLength)
     throw new AttestryError("POLICY_TOO_LARGE", "The upload's metadata is too long.");
   if (size !== undefined && (!Number.isSafeInteger(size) || size < 0)) throw new AttestryError("MALFORMED_REQUEST");
@@ -26,7 +26,7 @@ export function checkNewUpload({ recordClasses }: VaultDeps, options: BeginUploa
 /** The row of a new upload, and the stream that encrypts its content. Nothing is stored yet. */
 export async function createUploadRow(
   { keys, clock }: VaultDeps,
-  { who, recordClass = defaultRecordClass, contentType, size, metadata = "" }: BeginUploadOptions,
+  { who, recordClass, contentType, size, metadata = "" }: BeginUploadOptions,
   dataKey: Uint8Array,
 ): Promise<{ readonly row: UploadRow; readonly stream: SegmentStream }> {
   const id = newObjectId();

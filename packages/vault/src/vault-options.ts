@@ -26,7 +26,7 @@ export interface VaultOptions {
   readonly unconfirmedSeconds?: () => number;
   /** How many of the log's entries came from a backup. Default: none. */
   readonly restoredEntryCount?: number;
-  readonly notary: Pick<Notary, "register" | "entry" | "find" | "state">;
+  readonly notary: Pick<Notary, "register" | "entry" | "find" | "findReplaced" | "state">;
   /** Signs the custody events. */
   readonly issuer: NotaryIssuer;
   /** Default: only "general", without retention. */

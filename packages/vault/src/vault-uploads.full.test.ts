@@ -311,6 +311,24 @@ test("abandoned uploads are removed after their time, complete ones too", async 
   await assert.rejects(vault.appendToUpload(young, 0, [content]), refusal("NOT_FOUND"));
 });
 
+test("a temporary upload is kept while its server lives, and removed soon afterwards", async (t) => {
+  t.mock.timers.enable({ apis: ["setTimeout"] });
+  const vault = await openTestVault(t);
+  const { id: resumable } = await vault.beginUpload({ who: "clerk" });
+  const { id } = await vault.beginTemporaryUpload({ who: "clerk" });
+  await vault.appendToUpload(id, 0, [sampleContent(2_000_000)]);
+
+  vault.clock.now += 600_000; // the sender is silent
+  t.mock.timers.tick(15_000);
+  while ((await vault.catalogue.readUpload(id))?.touchedAt !== vault.clock.now) await nextTurn();
+  assert.equal(await vault.sweepTemporaryUploads(), 0);
+
+  vault.clock.now += 121_000; // no timer runs, as if the server had died
+  assert.equal(await vault.sweepTemporaryUploads(), 1);
+  assert.deepEqual(await vault.objects.list(undefined, 10), []);
+  assert.equal((await vault.readUpload(resumable)).offset, 0);
+});
+
 test("stored segments are read back only to resume another process's upload", async (t) => {
   let vault = await openTestVault(t);
   const content = sampleContent(3_500_000);

@@ -4,7 +4,8 @@
  */
 
 import { AttestryError, isAttestryError } from "@attestry/core";
-import type { UploadRow } from "./catalogue/catalogue.ts";
+import { runEvery } from "@attestry/core/internal/every";
+import { temporaryUploadMetadata, type UploadRow } from "./catalogue/catalogue.ts";
 import { type CommitDeps, commitUpload } from "./commit-upload.ts";
 import { maxObjectSize } from "./format/segment-geometry.ts";
 import { newDataKey } from "./format/segment-stream.ts";
@@ -13,24 +14,36 @@ import { checkObjectId, discardCiphertext } from "./objects/object-store.ts";
 import { createUploadLocks, type UploadLocks, type UploadWriteContext } from "./upload-locks.ts";
 import { checkNewUpload, createUploadRow, keepKeysCurrent, removeUpload } from "./upload-rows.ts";
 import { wrongOffsetError } from "./upload-session.ts";
-import type { BeginUploadOptions, CompleteUpload, Upload, Vault } from "./vault.ts";
+import type { BeginUploadOptions, CompleteUpload, TemporaryUpload, Upload, Vault } from "./vault.ts";
 import type { VaultDeps } from "./vault-deps.ts";
 import { createSegmentBufferPool } from "./write-window.ts";
 
 export type Uploads = Pick<
   Vault,
-  "beginUpload" | "readUploader" | "readUpload" | "appendToUpload" | "completeUpload" | "cancelUpload" | "commitUpload"
+  | "beginUpload"
+  | "beginTemporaryUpload"
+  | "readUploader"
+  | "readUpload"
+  | "appendToUpload"
+  | "completeUpload"
+  | "cancelUpload"
+  | "commitUpload"
 > & {
   /**
    * Removes an upload that was last changed before that time, unless somebody is writing it. Returns whether it was
    * removed.
    */
-  abandonUpload(upload: Pick<UploadRow, "id" | "touchedAt">, cutoffMs: number): Promise<boolean>;
+  abandonUpload(upload: UploadRow, cutoffMs: number): Promise<boolean>;
   /** Drops the state in memory. */
   wipe(): void;
 };
 
 type Chunks = AsyncIterable<Uint8Array> | Iterable<Uint8Array>;
+
+/** A temporary upload that was not touched for this long has lost its server. */
+export const temporaryUploadTtlMs = 120_000;
+
+const isDiskFull = (error: unknown): boolean => isAttestryError(error) && error.data["storage"] === "full";
 
 export function createUploads(deps: CommitDeps): Uploads {
   const { writesAtOnce, newMemory } = deps.objects;
@@ -42,6 +55,38 @@ export function createUploads(deps: CommitDeps): Uploads {
     const upload = await uploadReader.find(id);
     if (upload === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
     return upload;
+  }
+
+  async function remove({ id, storageId, content }: UploadRow): Promise<boolean> {
+    const removeLocked = () => locks.withLock(id, (row) => removeUpload(deps, row));
+    try {
+      return await removeLocked();
+    } catch (error) {
+      // Removing the row needs room, which this very upload may have taken. A complete one may be in a commit.
+      if (!isDiskFull(error) || content !== undefined) throw error;
+      await discardCiphertext(deps.objects, storageId);
+      return removeLocked();
+    }
+  }
+
+  async function cancelUpload(id: string): Promise<void> {
+    const upload = await uploadReader.find(id);
+    if (upload !== undefined) await remove(upload);
+  }
+
+  const tryCancel = (id: string): Promise<void> => cancelUpload(id).catch(() => {}); // harmless: clean-up; the sweep removes the rest
+
+  /** An upload that meets a full disk would keep it full for everybody, so its sender has to begin again. */
+  const cancelIfDiskFull = (id: string) => async (error: unknown) => {
+    if (isDiskFull(error)) await tryCancel(id);
+    throw error;
+  };
+
+  async function beginTemporaryUpload(options: BeginUploadOptions): Promise<TemporaryUpload> {
+    const { id } = await beginUpload({ ...deps, locks }, { ...options, metadata: temporaryUploadMetadata });
+    const touch = () => catalogue.touchUpload(id, deps.clock());
+    const touching = runEvery("keeping an upload", temporaryUploadTtlMs / 8, touch, { logger: deps.logger });
+    return { id, [Symbol.asyncDispose]: () => touching.stop().then(() => tryCancel(id)) };
   }
 
   async function finish({ session, row, holder }: UploadWriteContext): Promise<CompleteUpload> {
@@ -81,43 +126,32 @@ export function createUploads(deps: CommitDeps): Uploads {
 
   return {
     beginUpload: (options) => beginUpload({ ...deps, locks }, options),
-    appendToUpload,
+    beginTemporaryUpload,
+    appendToUpload: (id, ...part) => appendToUpload(id, ...part).catch(cancelIfDiskFull(id)),
 
     readUploader: async (id) => (await requireUpload(id)).who,
 
     async readUpload(id: string): Promise<Upload> {
       const storedUpload = await requireUpload(id);
       if (storedUpload.content !== undefined) return toUpload(deps, storedUpload, storedUpload.content.size);
-      return locks.withQuerySession(id, async ({ row, session }) => toUpload(deps, row, session.offset));
+      return locks
+        .withQuerySession(id, async ({ row, session }) => toUpload(deps, row, session.offset))
+        .catch(cancelIfDiskFull(id));
     },
 
     async completeUpload(id: string): Promise<CompleteUpload> {
       const storedUpload = await uploadReader.find(id);
       if (storedUpload?.content !== undefined)
         return { ...toUpload(deps, storedUpload, storedUpload.content.size), content: storedUpload.content };
-      return locks.withWriteSession(id, finish);
+      return locks.withWriteSession(id, finish).catch(cancelIfDiskFull(id));
     },
 
-    async cancelUpload(id: string): Promise<void> {
-      const upload = await uploadReader.find(id);
-      if (upload === undefined) return;
+    cancelUpload,
 
-      const remove = () => locks.withLock(id, (row) => removeUpload(deps, row));
-      try {
-        await remove();
-      } catch (error) {
-        // Removing the row needs room, which this very upload may have taken. A complete one may be in a commit.
-        const isDiskFull = isAttestryError(error) && error.data["storage"] === "full";
-        if (!isDiskFull || upload.content !== undefined) throw error;
-        await discardCiphertext(deps.objects, upload.storageId);
-        await remove();
-      }
-    },
-
-    async abandonUpload({ id, touchedAt }, cutoffMs): Promise<boolean> {
-      if (touchedAt >= cutoffMs) return false;
-      const storedUpload = await uploadReader.find(id); // the upload may have been resumed since it was listed
-      return (storedUpload?.touchedAt ?? touchedAt) < cutoffMs && locks.withLock(id, (row) => removeUpload(deps, row));
+    async abandonUpload(listedUpload, cutoffMs): Promise<boolean> {
+      if (listedUpload.touchedAt >= cutoffMs) return false;
+      const upload = (await uploadReader.find(listedUpload.id)) ?? listedUpload; // it may have been resumed meanwhile
+      return upload.touchedAt < cutoffMs && remove(upload);
     },
 
     commitUpload: async (id, statement, actor) =>
@@ -157,6 +191,7 @@ async function beginUpload(
   options: BeginUploadOptions,
 ): Promise<Upload> {
   checkNewUpload(deps, options);
+  await deps.objects.checkRoomFor?.(options.size ?? 0);
   await deps.checkKeyCurrent?.();
   const dataKey = newDataKey();
   const { row } = await createUploadRow(deps, options, dataKey);

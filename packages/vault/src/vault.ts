@@ -7,6 +7,7 @@
 import type { CustodyAct, Statement } from "@attestry/core";
 import type { ObjectLabel } from "@attestry/core/client";
 import type { EarlierIssuer, EventKind, Permission, Principal } from "@attestry/notary/internal/access";
+import type { FoundEntry } from "@attestry/notary/internal/log";
 import type { ObjectFacts, ObjectQuery, UploadContent } from "./catalogue/catalogue.ts";
 import type { CustodyRecord } from "./custody-record.ts";
 import type { AttributedRecord } from "./event-cases.ts";
@@ -47,7 +48,7 @@ export interface VaultObject extends ObjectFacts {
 
 export interface BeginUploadOptions {
   readonly who: string;
-  /** One of the vault's record classes. Default "general". */
+  /** One of the vault's record classes. Default: the class of the version that the file replaces, or "general". */
   readonly recordClass?: string | undefined;
   /** Media type. */
   readonly contentType?: string | undefined;
@@ -74,7 +75,8 @@ export interface Upload {
   /** The offset of the next byte. All bytes before it are stored durably. */
   readonly offset: number;
   readonly size: number | undefined;
-  readonly recordClass: string;
+  /** Undefined if the uploader named none. */
+  readonly recordClass: string | undefined;
   readonly contentType: string | undefined;
   readonly metadata: string;
   readonly who: string;
@@ -85,6 +87,9 @@ export interface Upload {
   /** Known once the upload is complete; then only its statement is missing. */
   readonly content: UploadContent | undefined;
 }
+
+/** Disposing of it cancels the upload, unless it has become an object. */
+export type TemporaryUpload = Pick<Upload, "id"> & AsyncDisposable;
 
 export type CompleteUpload = Upload & { readonly content: UploadContent };
 
@@ -237,13 +242,21 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
   setRecordClass(name: string, retention: Retention): Promise<void>;
   /** The class of what the principal stores: a device's own, if an administrator gave it one; otherwise the wanted one. */
   chooseRecordClass(principal: Pick<Principal, "name" | "roles">, requestedClass?: string): Promise<string | undefined>;
+  /**
+   * The class of the entry's stored file, or else of the newest earlier version that was stored.
+   * @throws MALFORMED_REQUEST if that class no longer exists
+   */
+  findVersionClass(entry: FoundEntry): Promise<string | undefined>;
   /** The key whose statements register custody events: the notary's own. */
   readonly custodyIssuer: string;
   /** The notary's earlier keys, each with the entry in which a later one replaced it. */
   readonly earlierIssuers?: readonly EarlierIssuer[] | undefined;
 
-  /** @throws POLICY_TOO_LARGE */
+  /** @throws POLICY_TOO_LARGE; UNAVAILABLE_STORAGE if the disk has no room for that size */
   beginUpload(options: BeginUploadOptions): Promise<Upload>;
+
+  /** Begins an upload whose id no client learns. If this process dies, it is soon removed. @throws as `beginUpload` */
+  beginTemporaryUpload(options: Omit<BeginUploadOptions, "metadata">): Promise<TemporaryUpload>;
 
   /** Who started an upload. @throws NOT_FOUND, also when the upload has become an object */
   readUploader(uploadId: string): Promise<string>;
@@ -253,8 +266,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
 
   /**
    * Adds content at an offset, hashed, encrypted and stored as it arrives. When it rejects because the connection broke
-   * or the storage refused, what was stored by then counts: `readUpload` has the offset to resume at. The upload is
-   * complete when the declared size is reached.
+   * or the storage refused, what was stored by then counts: `readUpload` has the offset to resume at. A full disk
+   * cancels the upload instead. The upload is complete when the declared size is reached.
    * @param isLast whether the content ends with this part, if no size was declared
    * @throws CONFLICT_UPLOAD (`data.offset` is the upload's offset), CONFLICT_LOCKED when another client is writing it,
    *   POLICY_TOO_LARGE beyond the declared size
@@ -399,6 +412,8 @@ export interface Vault extends LabelStore, CaseActions, DisposalActions {
    * whose key was destroyed just before a crash. Also runs `dispose`. To be run after each start, and daily.
    */
   sweep(): Promise<SweepSummary>;
+  /** The part of `sweep` that removes the temporary uploads of dead processes. It is cheap. Returns their number. */
+  sweepTemporaryUploads(): Promise<number>;
   /**
    * Re-wraps every data key with the newest key-encryption key; does not change content. May be interrupted and started
    * again.

@@ -18,7 +18,6 @@ import {
 } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { entrySourceOf } from "@attestry/core/internal/versions";
-import { chooseRecordClass } from "../notarize/check-retention.ts";
 import type { IssuerConnection } from "../notarize/issuer-connection.ts";
 import { type FileClaims, type FileRegistration, registerFile } from "../notarize/register-file.ts";
 import { encodeForResubmission, type RegisteredFile } from "../notarize/register-statements.ts";
@@ -103,8 +102,7 @@ export async function storeWithKey(
   const connection = await connectWithKey(key, { subject, type: contentType, reason: replaces?.reason }, options);
 
   await using cleanUp = new AsyncDisposableStack();
-  const uploadClass = await retryRequest(() => chooseRecordClass(vault, { recordClass, replaces }));
-  const uploadId = await beginUpload(vault, { contentType, recordClass: uploadClass }, cleanUp);
+  const uploadId = await beginUpload(vault, { contentType, recordClass }, cleanUp);
   const read = await readContent(content, vault, async () => uploadId);
   if ("bytes" in read) await appendPart(vault, uploadId, 0, read.bytes);
   const { digest } = read;
@@ -162,11 +160,19 @@ async function readContent(
 
 /** After a lost connection, it sends only what has not arrived. */
 async function appendPart(vault: VaultClient, id: string, start: number, part: Uint8Array): Promise<void> {
-  let attempts = 0;
-  await retryRequest(async () => {
-    const offset = attempts++ === 0 ? start : (await vault.upload(id)).offset;
+  const failures: unknown[] = [];
+  async function attempt(): Promise<void> {
+    const offset = failures.length === 0 ? start : (await vault.upload(id)).offset;
     if (offset < start) throw new AttestryError("NOT_FOUND", "The server has lost a part of the upload. Call again.");
-    await vault.append(id, offset, part.subarray(offset - start));
+    await vault.append(id, offset, part.subarray(offset - start)).catch((error: unknown) => {
+      failures.push(error);
+      throw error;
+    });
+  }
+
+  await retryRequest(attempt).catch((error: unknown) => {
+    // A full disk cancels the upload, and says more than the upload's absence.
+    throw (hasCode("NOT_FOUND")(error) && failures.find(hasCode("UNAVAILABLE_STORAGE"))) || error;
   });
 }
 

@@ -1,20 +1,9 @@
-/** The record class of a file that is stored again, or that replaces a stored file. */
-import { AttestryError, encodeHex } from "@attestry/core";
+/** The record class of a file that is stored again. */
+import { AttestryError } from "@attestry/core";
 import type { VaultClient, VaultObject } from "@attestry/core/client";
-import type { FileEnding } from "./end-entries.ts";
 
 /** A retention that ends then or later means forever. */
 const foreverMs = Date.UTC(9999, 11, 31);
-
-/** Without a class of its own, a new version gets the class in which the caller has stored the earlier version. */
-export async function chooseRecordClass(
-  vault: Pick<VaultClient, "findEarlierUploads">,
-  { recordClass, replaces }: { readonly recordClass?: string | undefined; readonly replaces?: FileEnding | undefined },
-): Promise<string | undefined> {
-  if (recordClass !== undefined || replaces === undefined) return recordClass;
-  const { objects } = await vault.findEarlierUploads(encodeHex(replaces.proof.statement.digest));
-  return objects.at(-1)?.recordClass;
-}
 
 /**
  * Storing a file again does not change its record class, so a class that asks for more must not pass as done.

@@ -4,7 +4,6 @@
  */
 import { AttestryError, encodeBase64, equalBytes } from "@attestry/core";
 import { isTransientUploadError, storeContent } from "@attestry/core/internal/store";
-import { chooseRecordClass } from "./check-retention.ts";
 import { isBarred } from "./file-outcome.ts";
 import type { RegisteredFile } from "./register-statements.ts";
 import {
@@ -84,7 +83,7 @@ export async function cancelUpload({ file, options, connection }: StoreJob, { id
 }
 
 async function beginUpload(job: StoreJob): Promise<JournalEntry> {
-  const recordClass = await chooseRecordClass(job.connection.vault, job.options);
+  const { recordClass } = job.options;
   const contentType = contentTypeOf(job);
   const request = { size: job.reader.size, ...(contentType && { contentType }), ...(recordClass && { recordClass }) };
   const entry = toJournalEntry(job, await job.connection.vault.beginUpload(request));

@@ -1,11 +1,15 @@
 // Runs a notary on a real file system of a few megabytes, which is first filled up and then made read-only.
 import assert from "node:assert/strict";
 import { execFileSync, spawn } from "node:child_process";
+import { once } from "node:events";
 import { appendFileSync, globSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { request } from "node:http";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
 import { createFileClient, createVaultClient } from "@attestry/core/client";
+import { waitUntil } from "../../../platform/test-kit/postgres/until.ts";
 import { firstLine, type Json, temporaryHome } from "../../test-kit/program.ts";
+import { notarize } from "../library/index.ts";
 
 const attestry = join(import.meta.dirname, "../../bin/attestry");
 
@@ -37,8 +41,8 @@ async function smallDisk(t: TestContext, folder: string) {
         "--json",
       ]);
       const ended = new Promise((resolve) => child.once("exit", resolve));
-      const stop = () => child.kill() && ended;
-      t.after(stop);
+      const stop = (signal?: NodeJS.Signals) => child.kill(signal) && ended;
+      t.after(() => stop());
       const line = await firstLine(child);
       return { url: (JSON.parse(line).url as string | undefined) ?? assert.fail(line), stop };
     },
@@ -87,23 +91,52 @@ test("a notary starts and answers look-ups on a full disk; read-only snapshots c
   for (const name of ["stopped", "running", "without-index"]) checkAudit(name);
 });
 
-test("a file that is larger than the disk is refused, and leaves the disk free for the next one", async (t) => {
+/** A notary on a small disk, and a program's token for it. */
+async function startOnSmallDisk(t: TestContext) {
   const folder = join(temporaryHome(t), "disk");
   const disk = await smallDisk(t, folder);
-  if (disk === undefined) return t.skip("needs the right to mount a file system, on Linux");
+  if (disk === undefined) return undefined;
   const data = join(folder, "notary");
-  const { url } = await disk.up(data);
+  const { url, stop } = await disk.up(data);
   const addToken = ["token", "add", "Permits", "--role", "issuer", "--data", data, "--server", url, "--json"];
-  const program = { url, token: JSON.parse(disk.run(attestry, ...addToken)).token };
+  const token: string = JSON.parse(disk.run(attestry, ...addToken)).token;
+  const countDrafts = (): number => globSync(`${disk.path}/notary/objects/*/*.part`).length;
+  return { url, token, stop, countDrafts, restart: () => disk.up(data) };
+}
+
+test("a file that is larger than the disk is refused, and leaves the disk free for the next one", async (t) => {
+  const server = await startOnSmallDisk(t);
+  if (server === undefined) return t.skip("needs the right to mount a file system, on Linux");
+  const program = { url: server.url, token: server.token };
   const [files, uploads] = [createFileClient(program), createVaultClient(program)];
   const tooLarge = new Uint8Array(17 << 20);
 
-  await assert.rejects(files.notarize(tooLarge), { code: "UNAVAILABLE_STORAGE" });
-  await files.notarize(Buffer.from("after one request"));
+  const ways = {
+    "one request": () => files.notarize(tooLarge),
+    "an upload of a known size": () => uploads.beginUpload({ size: tooLarge.length }),
+    "an upload of an unknown size": async () =>
+      uploads.append(await uploads.beginUpload({ size: undefined }), 0, tooLarge),
+    "the library": () =>
+      notarize(new Blob([tooLarge]).stream(), { server: server.url, token: server.token, store: true }),
+  };
+  for (const [way, send] of Object.entries(ways)) {
+    await assert.rejects(send(), { code: "UNAVAILABLE_STORAGE", message: /server's disk is full/ }, way);
+    assert.equal(server.countDrafts(), 0, way);
+    await files.notarize(Buffer.from(`after ${way}`));
+  }
+});
 
-  const id = await uploads.beginUpload({ size: tooLarge.length });
-  await assert.rejects(uploads.append(id, 0, tooLarge), { code: "UNAVAILABLE_STORAGE" });
-  await uploads.cancelUpload(id);
-  await files.notarize(Buffer.from("after a canceled upload"));
-  await assert.rejects(uploads.upload(id), { code: "NOT_FOUND" });
+test("what a killed server had received of a single request is removed when it starts again", {
+  timeout: 40_000,
+}, async (t) => {
+  const server = await startOnSmallDisk(t);
+  if (server === undefined) return t.skip("needs the right to mount a file system, on Linux");
+  const headers = { authorization: `Bearer ${server.token}` };
+  const cutOff = request(`${server.url}/v1/files`, { method: "POST", headers });
+  cutOff.write(Buffer.alloc(4 << 20));
+  await waitUntil(() => server.countDrafts() === 1);
+  await Promise.all([once(cutOff, "error"), server.stop("SIGKILL")]);
+
+  await server.restart();
+  await waitUntil(() => t.signal.aborted || server.countDrafts() === 0);
 });

@@ -141,10 +141,10 @@ async function fileCopy(
   // The copy's recipient reads its custody events. The purpose that was typed for the original is not meant for them.
   const actor = { ...request.actor, purpose: "making a redacted copy" };
   const isOfPaper = await vault.papers.isPaper(source);
-  const uploadIds: string[] = [];
+  await using uploads = new AsyncDisposableStack();
   async function upload(contentType: string, bytes: AsyncIterable<Uint8Array> | Uint8Array[]): Promise<CompleteUpload> {
-    const { id } = await vault.beginUpload({ who: actor.who, recordClass: source.recordClass, contentType });
-    uploadIds.push(id);
+    const { recordClass } = source;
+    const { id } = uploads.use(await vault.beginTemporaryUpload({ who: actor.who, recordClass, contentType }));
     await vault.appendToUpload(id, 0, bytes, { isLast: true });
     return vault.completeUpload(id);
   }
@@ -152,42 +152,37 @@ async function fileCopy(
     const claims = { issuer: issuer.name, issuedAt: Math.floor(Date.now() / 1000), digest: content.hash, subject };
     return signStatement({ ...claims, ...(contentType && { contentType }), ...extraClaims }, issuer.signer);
   };
-  try {
-    const fileUpload = await upload(redactedCopy.contentType, redactedCopy.bytes);
-    await vault.whileUnerased(source.id, actor, async () => {
-      signal.throwIfAborted();
-      await request.checkMayRedact();
-      const subject = createRedactedCopyName(source, redactedCopy);
-      await vault.addLabel(fileUpload.id, { file: { name: subject.slice(subject.indexOf("/") + 1) } });
-      const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
-      const marks = (redactedCopy.hasStoredBytes || isOnlyStored(proof.statement)) && {
-        also: standingSubjects({ isCopyOfStored: true }, fileUpload.content.hash),
-      };
-      const { index } = await issuer.submit(
-        await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe, ...marks }),
-      );
-      const registeredProof = parseProofFile(await notary.proofFile(index));
-      const receipts = registeredProof.receipts.map((receipt) => withTreeEvidence(receipt, {}));
-      const proofUpload = await upload("application/cose", [
-        encodeProofFile({ ...registeredProof, receipts, source: { bytes: redactedCopy.source } }),
-      ]);
-      await vault.fileWithSource(fileUpload.id, source.id, actor);
-      const proofStatement = await sign(proofUpload, `${subject}.proof`);
-      // A proof obeys a register through its copy, so it must not be there without that.
-      if (!isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
-      await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
-      if (isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
-    });
-    // Another notary may have erased the paper meanwhile.
-    if (isOfPaper && (await vault.readObject(source.id)).state === "erased") {
-      await vault.erasePaper(fileUpload.id, `the erasure of ${source.id}`, actor);
-      throw new AttestryError("POLICY_ERASED");
-    }
-    return fileUpload.id;
-  } catch (error) {
-    await Promise.allSettled(uploadIds.map((id) => vault.cancelUpload(id))); // harmless: clean-up; the sweep removes the rest
-    throw error;
+  const fileUpload = await upload(redactedCopy.contentType, redactedCopy.bytes);
+  await vault.whileUnerased(source.id, actor, async () => {
+    signal.throwIfAborted();
+    await request.checkMayRedact();
+    const subject = createRedactedCopyName(source, redactedCopy);
+    await vault.addLabel(fileUpload.id, { file: { name: subject.slice(subject.indexOf("/") + 1) } });
+    const redaction = { source: leafHash(proof.statement.entry), subject: proof.statement.subject };
+    const marks = (redactedCopy.hasStoredBytes || isOnlyStored(proof.statement)) && {
+      also: standingSubjects({ isCopyOfStored: true }, fileUpload.content.hash),
+    };
+    const { index } = await issuer.submit(
+      await sign(fileUpload, subject, { redaction, recipe: redactedCopy.recipe, ...marks }),
+    );
+    const registeredProof = parseProofFile(await notary.proofFile(index));
+    const receipts = registeredProof.receipts.map((receipt) => withTreeEvidence(receipt, {}));
+    const proofUpload = await upload("application/cose", [
+      encodeProofFile({ ...registeredProof, receipts, source: { bytes: redactedCopy.source } }),
+    ]);
+    await vault.fileWithSource(fileUpload.id, source.id, actor);
+    const proofStatement = await sign(proofUpload, `${subject}.proof`);
+    // A proof obeys a register through its copy, so it must not be there without that.
+    if (!isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
+    await vault.commitUpload(fileUpload.id, { entryIndex: index }, actor);
+    if (isOfPaper) await vault.commitUpload(proofUpload.id, proofStatement, actor);
+  });
+  // Another notary may have erased the paper meanwhile.
+  if (isOfPaper && (await vault.readObject(source.id)).state === "erased") {
+    await vault.erasePaper(fileUpload.id, `the erasure of ${source.id}`, actor);
+    throw new AttestryError("POLICY_ERASED");
   }
+  return fileUpload.id;
 }
 
 /**

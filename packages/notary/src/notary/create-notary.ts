@@ -59,6 +59,7 @@ import { createRestrictedModeWatch, type RestrictedModeWatch } from "./restricte
 import { startSequencing } from "./sequencing.ts";
 import { addStatusGauges } from "./status-gauges.ts";
 import { createTaskGate } from "./task-gate.ts";
+import { findReplaced } from "./versions/find-replaced.ts";
 import { findOutdated } from "./versions/preconditions.ts";
 
 /**
@@ -397,6 +398,8 @@ async function assembleNotary(
     statusesOf,
     ownTrust: getTrust,
     entry: entries.read,
+    findReplaced: (statement, beforeIndex = sequencer.head.size) =>
+      findReplaced({ find, entry: entries.read, store }, statement, beforeIndex),
     startAnchoring: anchoring.start,
     chooseAuthorities: anchoring.chooseAuthorities,
     anchors: anchoring.list,

@@ -1,6 +1,6 @@
 /** The notary without HTTP, as the rest of the server uses it. */
 
-import type { AttestryError, KeyChange, PublicKey, Signer, TileAddress, Trust } from "@attestry/core";
+import type { AttestryError, KeyChange, PublicKey, Signer, Statement, TileAddress, Trust } from "@attestry/core";
 import type { HistorySpan, TrustSources } from "@attestry/core/client";
 import type { WitnessGroup } from "@attestry/core/tlog";
 import type { DatabaseSchema, Storage } from "@attestry/platform/internal/db";
@@ -247,6 +247,12 @@ export interface Notary
   /** Adds the renewal of the entry at `index` to its proof, if the entry has been renewed. */
   withRenewal(proof: Uint8Array, index: number): Promise<Uint8Array>;
   find(query: EntryQuery): Promise<EntryPage>;
+  /**
+   * The entry that the statement replaces, if it is by the same issuer. Unless both have the same record number, this takes
+   * longer the older that entry is.
+   * @param beforeIndex the statement's own entry, if it is known
+   */
+  findReplaced(statement: Statement, beforeIndex?: number): Promise<FoundEntry | undefined>;
   /** Whether each entry is in force. @throws UNAVAILABLE_STORAGE */
   statusesOf(entries: readonly FoundEntry[]): Promise<EntryStatus[]>;
   /** The trust that the notary verifies with: its own keys, and those of its witnesses. */

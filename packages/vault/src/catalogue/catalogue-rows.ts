@@ -107,7 +107,7 @@ export function parseUploadRow(row: UploadTable): UploadRow {
     wrappedKey: toBytes(row.wrapped_key),
     wrapperId: row.wrapper_id,
     storageId: row.place ?? row.id,
-    recordClass: row.record_class,
+    recordClass: row.record_class || undefined,
     contentType: row.content_type ?? undefined,
     declaredSize: row.declared_size === null ? undefined : toCount(row.declared_size),
     metadata: row.metadata,
@@ -149,7 +149,7 @@ export function toContentColumns(
 export function toUploadRow(upload: UploadRow): UploadTable {
   return {
     id: upload.id,
-    record_class: upload.recordClass,
+    record_class: upload.recordClass ?? "",
     content_type: upload.contentType ?? null,
     declared_size: upload.declaredSize ?? null,
     metadata: upload.metadata,

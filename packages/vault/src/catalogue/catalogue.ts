@@ -64,12 +64,16 @@ export interface UploadTail {
   readonly ciphertext: Uint8Array;
 }
 
+/** The `metadata` of an upload that only the server that began it can continue. It is not a valid header of tus. */
+export const temporaryUploadMetadata = "(temporary upload)";
+
 /** An object that is being written. The object will have the same id. */
 export interface UploadRow extends WrappedDataKey {
   /** The header of the future object's ciphertext. */
   readonly header: Uint8Array;
   readonly storageId: string;
-  readonly recordClass: string;
+  /** Undefined if the uploader named none. */
+  readonly recordClass: string | undefined;
   readonly contentType: string | undefined;
   readonly declaredSize: number | undefined;
   /** The client's Upload-Metadata header (tus), stored only to be sent back to it. */
@@ -78,7 +82,7 @@ export interface UploadRow extends WrappedDataKey {
   readonly who: string;
   /** Milliseconds of Unix time, like all times of an upload. */
   readonly createdAt: number;
-  /** When the upload was last locked or written. */
+  /** When the upload was last locked, written or touched. */
   readonly touchedAt: number;
   readonly tail: UploadTail | undefined;
   /** Known once the content is complete. */
@@ -181,8 +185,10 @@ export interface Catalogue {
   /** Marks the content as complete, without a tail. @throws CONFLICT_LOCKED as `saveTail` */
   saveContent(id: string, holder: string, content: UploadContent, seal?: string): Promise<void>;
   removeUpload(id: string): Promise<void>;
-  /** Ordered by id, after the given one. */
-  listUploads(afterId: string | undefined, limit: number): Promise<UploadRow[]>;
+  /** Sets `touchedAt`, whoever has the lock. */
+  touchUpload(id: string, now: number): Promise<void>;
+  /** Ordered by id, after the given one. @param metadata lists only the uploads that have it */
+  listUploads(afterId: string | undefined, limit: number, metadata?: string): Promise<UploadRow[]>;
 
   /** Whether an object or upload is stored under that id, or a lock holder with that name may be copying to it. */
   usesStorageId(storageId: string): Promise<boolean>;

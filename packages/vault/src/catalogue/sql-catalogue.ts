@@ -5,7 +5,7 @@
 
 import type { OpenTablesOptions, Storage, Tables } from "@attestry/platform/internal/db";
 import { openTables } from "@attestry/platform/internal/sql";
-import type { Catalogue } from "./catalogue.ts";
+import { type Catalogue, temporaryUploadMetadata } from "./catalogue.ts";
 import { type CatalogueTables, catalogueSchema } from "./catalogue-schema.ts";
 import { addListingIndexes } from "./listing-indexes.ts";
 import { createSqlCustody } from "./sql-custody.ts";
@@ -15,7 +15,7 @@ import { createSqlObjects } from "./sql-objects.ts";
 import { createSqlUploads } from "./sql-uploads.ts";
 
 export interface CatalogueOptions extends OpenTablesOptions {
-  /** True if no other process can be writing. Any upload locks are then left over from a killed process. */
+  /** True if no other process can be writing. Any upload locks and temporary uploads are then left over from a killed process. */
   readonly releaseStaleLocks?: boolean;
 }
 
@@ -26,13 +26,17 @@ export async function openCatalogue(storage: Storage, options: CatalogueOptions 
   try {
     await addListingIndexes(tables);
     await createLabelTable(tables);
-    if (options.releaseStaleLocks === true)
-      await tables.db.updateTable("vault_upload").set({ lock_until: 0 }).execute();
+    if (options.releaseStaleLocks === true) await releaseUploads(tables);
     return createSqlCatalogue(tables);
   } catch (error) {
     await tables.close();
     throw error;
   }
+}
+
+async function releaseUploads({ db }: Tables<CatalogueTables>): Promise<void> {
+  await db.updateTable("vault_upload").set({ lock_until: 0 }).execute();
+  await db.updateTable("vault_upload").set({ touched_at: 0 }).where("metadata", "=", temporaryUploadMetadata).execute();
 }
 
 /** Builds the catalogue on open tables. Closing the catalogue closes them. */

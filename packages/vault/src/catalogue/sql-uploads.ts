@@ -18,6 +18,7 @@ type UploadMethods = Pick<
   | "saveCopy"
   | "saveContent"
   | "removeUpload"
+  | "touchUpload"
   | "listUploads"
   | "usesStorageId"
 >;
@@ -81,12 +82,15 @@ export function createSqlUploads({ db, dialect, transaction }: Tables<CatalogueT
     saveContent: (id: string, holder: string, content: UploadContent, seal?: string) =>
       save(id, holder, { ...toTailColumns(undefined), ...toContentColumns(content), seal: seal ?? null }),
     removeUpload: async (id) => void (await db.deleteFrom("vault_upload").where("id", "=", id).execute()),
+    touchUpload: async (id, now) =>
+      void (await db.updateTable("vault_upload").set({ touched_at: now }).where("id", "=", id).execute()),
 
-    async listUploads(afterId: string | undefined, limit: number): Promise<UploadRow[]> {
+    async listUploads(afterId: string | undefined, limit: number, metadata?: string): Promise<UploadRow[]> {
       const query = db
         .selectFrom("vault_upload")
         .selectAll()
         .where("id", ">", afterId ?? "")
+        .$if(metadata !== undefined, (all) => all.where("metadata", "=", metadata ?? ""))
         .orderBy("id");
       return (await limitRows(dialect, query, limit).execute()).map(parseUploadRow);
     },

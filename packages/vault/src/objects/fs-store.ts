@@ -4,7 +4,7 @@
  * `.part` and `.map` appended (see `fs-draft.ts`); a rename completes it. Only the owner can access the files.
  */
 
-import { type FileHandle, mkdir, open, readdir, stat, unlink } from "node:fs/promises";
+import { type FileHandle, mkdir, open, readdir, stat, statfs, unlink } from "node:fs/promises";
 import { dirname, join, resolve } from "node:path";
 import { AttestryError } from "@attestry/core";
 import { renameFile, syncFolder } from "@attestry/files";
@@ -31,6 +31,9 @@ interface ObjectPaths extends DraftPaths {
 
 /** More would only make other work wait for the threads of Node's file operations. */
 const filesAtOnce = 8;
+
+/** The room that an object must leave, so that it can still be registered. */
+const spareBytes = 1024 * 1024;
 
 const fileNamePattern = /^([a-z2-7]{26})(\.part|\.map)?$/;
 
@@ -90,6 +93,13 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
     await mapConcurrently(new Set([root, ...paths.map(({ shardFolder }) => shardFolder)]), filesAtOnce, syncFolder);
   }
 
+  async function checkRoomFor(size: number): Promise<void> {
+    const { blocks, bavail, bsize } = await statfs(root);
+    if (blocks === 0 || size + spareBytes <= bavail * bsize) return; // some network file systems report no sizes
+    const message = `The vault's disk has no room for ${size} bytes.`;
+    throw new AttestryError("UNAVAILABLE_STORAGE", message, { data: { storage: "full" } });
+  }
+
   return {
     writesAtOnce: 48,
     newMemory: allocateAlignedBuffer,
@@ -103,6 +113,7 @@ export async function openFsStore({ folder }: { folder: string }): Promise<Objec
     }),
     seal: guard(finishObject),
     writeNew: guard(writeNew),
+    checkRoomFor: guard(checkRoomFor),
     readSegment: guard(async (id: string, index: number) => {
       checkIndex(index);
       const paths = pathsOf(id);

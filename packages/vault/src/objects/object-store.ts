@@ -67,6 +67,8 @@ export interface ObjectStore {
    * @throws POLICY_RETAINED while a policy of the storage itself forbids it
    */
   remove(id: string): Promise<void>;
+  /** Absent if the free space is unknown. @throws UNAVAILABLE_STORAGE if an object of that size would fill the disk */
+  checkRoomFor?(size: number): Promise<void>;
   /** Whether the storage has a policy that forbids removal. Absent if it cannot have one. */
   hasRetention?(): Promise<boolean>;
   /** Every id with stored data, whole or not, in ascending order: those after the given one, up to `limit`. */

@@ -7,7 +7,7 @@ import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Static } from "typebox";
 import { Type } from "typebox";
 import type { CustodyRecord } from "../custody-record.ts";
-import type { RecordClasses } from "../retention.ts";
+import { defaultRecordClass, type RecordClasses } from "../retention.ts";
 import type { Upload, VaultObject } from "../vault.ts";
 
 const uintSchema = Type.Integer({ minimum: 0, maximum: Number.MAX_SAFE_INTEGER });
@@ -251,7 +251,13 @@ export function toObjectJson(object: VaultObject): ObjectJson {
   };
 }
 
-export function toUploadJson({ id, offset, size, content, recordClass }: Upload): ReplyOf<typeof uploadSchema> {
+export function toUploadJson({
+  id,
+  offset,
+  size,
+  content,
+  recordClass = defaultRecordClass,
+}: Upload): ReplyOf<typeof uploadSchema> {
   return { id, offset, size, hash: content && encodeHex(content.hash), recordClass };
 }
 

@@ -2,8 +2,9 @@
  * Notarizes a program's upload and stores it. Whatever can refuse the file comes before its entry. A repeated request
  * finds the first one's entry and object, so it also completes a request that a crash interrupted.
  */
-import { AttestryError, checkCustodyText, defaultSubject, encodeHex, type Statement } from "@attestry/core";
+import { AttestryError, checkCustodyText, defaultSubject, encodeHex, type Statement, tidyText } from "@attestry/core";
 import type { EndingScope } from "@attestry/core/internal/versions";
+import type { FoundEntry } from "@attestry/notary/internal/log";
 import { createEntrySource, type Notary } from "@attestry/notary/internal/notary";
 import { type Actor, retentionEndFor, type Upload, type Vault, type VaultObject } from "@attestry/vault/internal/vault";
 import type { ApiClientRequest, ApiClientSigning, EndingResult, NotarizeResult } from "./api-client-signing.ts";
@@ -44,21 +45,22 @@ const maxEntries = 1000;
 
 /**
  * Checks what can be checked before the content arrives.
- * @returns the statement that the request replaces, if any
+ * @returns the entry that the request replaces, if any
  * @throws MALFORMED_REQUEST, NOT_FOUND, CONFLICT_EXISTS
  */
 export async function checkFileRequest(
   { notary, vault }: NotarizeUploadDeps,
   { actor, subject, recordClass, supersedes }: FileRequest,
-): Promise<Statement | undefined> {
+): Promise<FoundEntry | undefined> {
   checkCustodyText(actor.purpose, "purpose");
   if (subject !== undefined) checkCustodyText(subject, "record number");
   if (recordClass !== undefined) retentionEndFor(vault.recordClasses(), recordClass, 0);
   if (supersedes === undefined) return undefined;
 
   await notary.state.refresh();
-  const { statement } = await notary.entry(supersedes.entry);
-  if ((subject ?? statement.subject) === statement.subject) return statement;
+  const replaced = await notary.entry(supersedes.entry);
+  const { statement } = replaced;
+  if (subject === undefined || subject === tidyText(statement.subject)) return replaced;
   const message = `A replacement keeps its record number, and entry ${supersedes.entry} has ${statement.subject}. Check "supersedes" and "subject".`;
   throw new AttestryError("CONFLICT_EXISTS", message);
 }
@@ -75,7 +77,7 @@ export async function notarizeUpload(
 ): Promise<StoredFile> {
   const { vault } = deps;
   const replaced = await checkFileRequest(deps, request);
-  const subject = replaced?.subject ?? request.subject ?? defaultSubject(digest);
+  const subject = replaced?.statement.subject ?? request.subject ?? defaultSubject(digest);
   const file = { digest, subject, issuer: request.program.name };
 
   const copy = chooseCopy(await listOwnCopies(vault, file, request.actor), request);
@@ -83,9 +85,10 @@ export async function notarizeUpload(
   const id = upload?.id ?? copy?.id;
   if (id === undefined) throw new AttestryError("NOT_FOUND", "There is no such upload.");
 
-  const [earlierVersion] = replaced === undefined ? [] : await vault.listStoredFor(replaced);
-  const recordClass = copy?.recordClass ?? request.recordClass ?? earlierVersion?.recordClass ?? upload?.recordClass;
+  // A class that no longer exists is refused here, because the vault would refuse it only after the entry is made.
+  const recordClass = copy?.recordClass ?? request.recordClass;
   if (recordClass !== undefined) retentionEndFor(vault.recordClasses(), recordClass, 0);
+  else if (replaced?.statement.issuer === file.issuer) await vault.findVersionClass(replaced);
 
   const registered = await register(deps, request, file, (upload ?? copy)?.contentType);
   await checkNotEnded(deps.notary, registered.index);

@@ -9,7 +9,14 @@ import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { isSidecar } from "@attestry/core/internal/sidecars";
 import { mediaTypeOf } from "@attestry/files/internal/media-type";
 import type { NotaryIssuer } from "@attestry/notary/internal/access";
-import { type Actor, isPhoto, type Upload, type Vault, type VaultObject } from "@attestry/vault/internal/vault";
+import {
+  type Actor,
+  defaultRecordClass,
+  isPhoto,
+  type Upload,
+  type Vault,
+  type VaultObject,
+} from "@attestry/vault/internal/vault";
 import type { ApiClients } from "./api-clients.ts";
 
 interface StoreUploadDeps {
@@ -42,9 +49,10 @@ export async function storeUpload(
   const { file } = await vault.readLabel(upload.id);
   if (file === undefined) throw new AttestryError("MALFORMED_REQUEST", "Label the upload with its file's name first.");
   const subject = subjectOf(deps, upload, file.name, sent);
+  const { recordClass = defaultRecordClass } = upload;
 
   for (const { id, entryIndex, ...earlier } of (await vault.find({ subject, limit: 100 })).objects) {
-    if (!equalBytes(earlier.contentHash, digest) || earlier.recordClass !== upload.recordClass) continue;
+    if (!equalBytes(earlier.contentHash, digest) || earlier.recordClass !== recordClass) continue;
     if ((await vault.readExhibit(id)).disposalAt !== undefined) continue;
     // Repeating a commit checks that the content is still here, which it may not be after a restore.
     const object = await vault

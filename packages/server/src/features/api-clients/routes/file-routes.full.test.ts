@@ -6,7 +6,7 @@ import { request } from "node:http";
 import { join } from "node:path";
 import { DatabaseSync } from "node:sqlite";
 import { type TestContext, test } from "node:test";
-import { decodeBase64, encodeHex, parseProofFile, sha256 } from "@attestry/core";
+import { decodeBase64, encodeBase64, encodeHex, parseProofFile, sha256 } from "@attestry/core";
 import {
   createFileClient,
   createNotaryClient,
@@ -14,6 +14,7 @@ import {
   type NewFile,
   type StoredFile,
 } from "@attestry/core/client";
+import { testPdf } from "../../../../../core/test-kit/pdf.ts";
 import { postgresForTests } from "../../../../../platform/test-kit/postgres/server.ts";
 import { waitUntil } from "../../../../../platform/test-kit/postgres/until.ts";
 import { codeOf, randomContent, startVaultServer, type VaultServer } from "../../../../test-kit/http/vault.ts";
@@ -113,6 +114,23 @@ for (const way of ["one request", "an upload"] as const) {
     await assert.rejects(permits[way](second, { supersedes, reason }), { code: "POLICY_WITHDRAWN" });
   });
 
+  test(`with ${way}, a replacement that is stored later keeps the class`, async (t) => {
+    const { permits } = await startOffice(t);
+    const second = randomContent(20);
+    const { entry } = await permits[way](randomContent(10), { subject: "17", recordClass: "brief" });
+    await permits.post("/v1/supersede", { entry, reason, sha256: hashOf(second) });
+    assert.equal((await permits[way](second, { subject: "17" })).object.recordClass, "brief");
+  });
+
+  test(`with ${way}, blanks make no other record number`, async (t) => {
+    const { permits } = await startOffice(t);
+    const { entry, object } = await permits[way](randomContent(10), { subject: " SP-1" });
+    assert.equal(object.subject, "SP-1");
+    await assert.rejects(permits[way](randomContent(11), { subject: "SP\u20111 " }), { code: "POLICY_NUMBER_TAKEN" });
+    await assert.rejects(permits[way](randomContent(11), { subject: " " }), { code: "MALFORMED_REQUEST" });
+    await permits[way](randomContent(11), { subject: "SP-1 ", supersedes: entry, reason });
+  });
+
   test(`with ${way}, revoked or erased content comes back only with revive`, async (t) => {
     const { vault, count, permits } = await startOffice(t);
     const content = randomContent(10);
@@ -133,6 +151,25 @@ for (const way of ["one request", "an upload"] as const) {
     assert.equal((await permits.files.download(revived.entry)).entryStatus, "in_force");
   });
 }
+
+test("blanks make no other record number for a hash, a batch or a PDF", async (t) => {
+  const { permits } = await startOffice(t);
+  await permits.files.notarize(randomContent(10), { subject: "SP-1" });
+  const file = { sha256: hashOf(randomContent(11)), subject: "SP-1 " };
+  const pdf = encodeBase64(testPdf("Permit"));
+  for (const [subject, code] of Object.entries({ "SP-1 ": "POLICY_NUMBER_TAKEN", "\u00a0": "MALFORMED_STATEMENT" })) {
+    assert.equal(await codeOf(await permits.post("/v1/notarize", { ...file, subject })), code);
+    assert.equal(await codeOf(await permits.post("/v1/seal", { pdf, subject })), code);
+    const { results } = await (await permits.post("/v1/notarize/batch", { files: [{ ...file, subject }] })).json();
+    assert.equal(results[0].error?.code, code);
+  }
+});
+
+test("the refusal of a flag says which values it takes", async (t) => {
+  const { server, permits } = await startOffice(t);
+  const response = await server.ask("POST", "/v1/files?revive=yes", { token: permits.token, body: randomContent(5) });
+  assert.equal((await response.json()).detail, '"revive" in the query takes true or false.');
+});
 
 test("the last request of an upload is safe to repeat, and can follow a refusal", async (t) => {
   const { permits, addProgram } = await startOffice(t);

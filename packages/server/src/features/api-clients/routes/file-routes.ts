@@ -1,5 +1,5 @@
 /** Notarizing and storing a file with a token, in one request or after a resumable upload, and downloading it. */
-import { AttestryError, decodeHex, encodeHex } from "@attestry/core";
+import { AttestryError, decodeHex, encodeHex, tidyText } from "@attestry/core";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { parseScope } from "@attestry/core/internal/versions";
 import { can, ownerKeyOf, principalOf } from "@attestry/notary/internal/access";
@@ -15,7 +15,7 @@ import {
   toStoredJson,
   uploadParams,
 } from "@attestry/vault/internal/routes";
-import { type CompleteUpload, defaultRecordClass } from "@attestry/vault/internal/vault";
+import type { CompleteUpload } from "@attestry/vault/internal/vault";
 import type { FastifyInstance, FastifyRequest } from "fastify";
 import { checkFileRequest, type FileRequest, listOwnCopies, notarizeUpload } from "../notarize-upload.ts";
 import { idempotencyHeader, readIdempotencyKey } from "./api-client-schemas.ts";
@@ -46,7 +46,7 @@ export async function fileRoutes(app: FastifyInstance, context: StoreRouteContex
       idempotencyKey: readIdempotencyKey(request),
       actor: actorOf(request, purpose),
       supersedes: parseSupersedes(request.query),
-      subject,
+      subject: subject && tidyText(subject),
       recordClass,
       revive,
       addPage,
@@ -96,14 +96,10 @@ export async function fileRoutes(app: FastifyInstance, context: StoreRouteContex
       const length = request.headers["content-length"];
       const size = length === undefined ? undefined : Number(length);
       const who = ownerKeyOf(principalOf(request));
-      const { id } = await vault.beginUpload({ who, recordClass: fileRequest.recordClass, contentType, size });
-      try {
-        await vault.appendToUpload(id, 0, streamBody(request.body), { isLast: true });
-        return await finish(request, fileRequest, await vault.completeUpload(id));
-      } catch (error) {
-        await vault.cancelUpload(id); // the caller does not know the upload's id, and so cannot resume it
-        throw error;
-      }
+      const { recordClass } = fileRequest;
+      await using upload = await vault.beginTemporaryUpload({ who, recordClass, contentType, size });
+      await vault.appendToUpload(upload.id, 0, streamBody(request.body), { isLast: true });
+      return await finish(request, fileRequest, await vault.completeUpload(upload.id));
     },
   });
 
@@ -122,8 +118,7 @@ export async function fileRoutes(app: FastifyInstance, context: StoreRouteContex
       const upload = await readOwnUpload(vault, request)
         .then(({ id }) => vault.completeUpload(id))
         .catch(fallbackIf(hasCode("NOT_FOUND"), undefined));
-      const uploadClass = upload?.recordClass === defaultRecordClass ? undefined : upload?.recordClass;
-      return finish(request, { ...fileRequest, recordClass: fileRequest.recordClass ?? uploadClass }, upload);
+      return finish(request, { ...fileRequest, recordClass: fileRequest.recordClass ?? upload?.recordClass }, upload);
     },
   });
 
