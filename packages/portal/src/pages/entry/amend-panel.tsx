@@ -20,11 +20,13 @@ import { findDeviceKey, findUnclaimedKey } from "../notarize/device-key.ts";
 import { findOtherRecords, signAmendment, submitAmendment } from "./amendment.ts";
 import type { EntryWords } from "./entry-words.ts";
 import { StoreField, useStoreChoice } from "./store-choice.tsx";
+import type { UnfinishedStoring } from "./stored-version.ts";
 
 export interface AmendPanelProps {
   readonly words: EntryWords["amend"];
   readonly statement: Statement;
-  onDone(): Promise<void>;
+  /** Called once the registration has ended. */
+  onDone(unfinished: UnfinishedStoring | undefined): Promise<void>;
 }
 
 export function AmendPanel(props: AmendPanelProps): VNode | null {
@@ -86,12 +88,16 @@ function AmendForm({ words, statement, signer, session, onDone }: AmendFormProps
     setFile(chosenFile);
   };
 
-  async function send(statements: readonly Uint8Array[]): Promise<void> {
-    if (kind === "revoke" || !store.isOn || file === undefined) return submitAmendment(statements);
+  async function send(statements: readonly Uint8Array[]): Promise<UnfinishedStoring | undefined> {
+    if (kind === "revoke" || !store.isOn || file === undefined) {
+      await submitAmendment(statements);
+      return undefined;
+    }
+
     const { replaceAndStore } = await import("./stored-version.ts");
     const { recordClass } = store;
     const caseNumbers = store.mayFile ? store.caseNumbers : [];
-    await replaceAndStore(session, { file, statements, recordClass, caseNumbers, onProgress: setSentFraction }).finally(
+    return replaceAndStore(session, { file, statements, recordClass, caseNumbers, onProgress: setSentFraction }).finally(
       () => setSentFraction(undefined),
     );
   }
@@ -110,8 +116,7 @@ function AmendForm({ words, statement, signer, session, onDone }: AmendFormProps
       const statements =
         signedCache.current.get(cacheKey) ?? (await signAmendment(statement, { reason, content }, signer));
       signedCache.current.set(cacheKey, statements);
-      await send(statements);
-      await onDone();
+      await onDone(await send(statements));
     });
   };
   return (

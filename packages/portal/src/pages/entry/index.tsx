@@ -1,6 +1,6 @@
 /** The page `entry`: one entry with all its evidence, verified in the browser. A certificate's QR code leads here. */
 import type { VNode } from "preact";
-import { useEffect, useRef } from "preact/hooks";
+import { useEffect, useRef, useState } from "preact/hooks";
 import { agency } from "../../agency.ts";
 import { triedAtOf } from "../../follow-answer.ts";
 import type { PageProps } from "../../page-props.ts";
@@ -20,6 +20,8 @@ import type { VerifyResult } from "../../verify/verify-messages.ts";
 import { AmendPanel } from "./amend-panel.tsx";
 import type { EntryWords } from "./entry-words.ts";
 import { EvidenceChain } from "./evidence-chain.tsx";
+import type { UnfinishedStoring } from "./stored-version.ts";
+import { UnfinishedAlert } from "./unfinished-alert.tsx";
 import { type EntryState, useEntry } from "./use-entry.ts";
 import "../../style/entry.scss";
 import "../../style/answer.scss";
@@ -36,10 +38,18 @@ export function EntryAnswer({ words, index }: { readonly words: EntryWords; read
   const provenResult = state.result && isProven(state.result) ? state.result : undefined;
   const title = provenResult?.record ?? words.heading(index);
   const origin = provenResult?.report?.entry?.origin;
+
+  const [amended, setAmended] = useState<{ index: number; unfinished: UnfinishedStoring | undefined }>();
+  const unfinished = amended?.index === index ? amended.unfinished : undefined;
+  const showAmendment = (storing: UnfinishedStoring | undefined): Promise<void> => {
+    setAmended({ index, unfinished: storing });
+    return refresh();
+  };
   return (
     <div class="entry answer">
       <h1>{title}</h1>
       {origin !== undefined && <p class="intro">{words.agencyLine(index, agency?.name ?? origin)}</p>}
+      {unfinished && <UnfinishedAlert words={words.amend} storing={unfinished} />}
       <EntryProgress words={words} state={state} />
       {state.result && (
         <EntryResult words={words} index={index} state={state} result={state.result} onFiles={compare} />
@@ -48,7 +58,7 @@ export function EntryAnswer({ words, index }: { readonly words: EntryWords; read
         <FileDrop label={words.compare} action={words.choose} compact onFiles={compare} />
       )}
       {provenResult?.report?.later.length === 0 && state.contents !== undefined && (
-        <AmendPanel key={index} words={words.amend} statement={state.contents.statement} onDone={refresh} />
+        <AmendPanel key={index} words={words.amend} statement={state.contents.statement} onDone={showAmendment} />
       )}
     </div>
   );

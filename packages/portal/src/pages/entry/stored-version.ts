@@ -1,10 +1,11 @@
 /** Finds the stored file of a registration, and stores its new version in the same class and cases. */
-import { AttestryError, encodeHex, equalBytes, parseStatement, type Statement } from "@attestry/core";
+import { AttestryError, encodeHex, equalBytes, isAttestryError, parseStatement, type Statement } from "@attestry/core";
 import { createVaultClient, type VaultClient, type VaultObject } from "@attestry/core/client";
 import { storeContent } from "@attestry/core/internal/store";
 import { backOff } from "@attestry/core/retry";
 import { createObjectLabel } from "../../object-label.ts";
 import { fetchAs, hasPermission, type Session } from "../../session.ts";
+import { reportRefusal } from "../../session-events.ts";
 import { submitAmendment } from "./amendment.ts";
 
 export interface VersionToStore {
@@ -14,6 +15,14 @@ export interface VersionToStore {
   readonly recordClass: string | undefined;
   readonly caseNumbers: readonly string[];
   onProgress(fraction: number): void;
+}
+
+/** What is left to do after the registration was replaced. */
+export interface UnfinishedStoring {
+  /** The cases that the stored file is not filed under yet. Undefined if the file is not stored. */
+  readonly caseNumbers: readonly string[] | undefined;
+  readonly error: AttestryError;
+  retry(): Promise<UnfinishedStoring | undefined>;
 }
 
 const chunkBytes = 4 * 1024 * 1024;
@@ -37,12 +46,39 @@ export async function findStoredVersion(session: Session, statement: Statement):
   return ownObjects.find((object) => object.subject === subject);
 }
 
-/** Replaces the registration only once the server has the whole file. Safe to repeat with the same statements. */
-export async function replaceAndStore(session: Session, version: VersionToStore): Promise<void> {
-  const { file, statements, recordClass, caseNumbers } = version;
+/**
+ * Replaces the registration only once the server has the whole file. Safe to repeat with the same statements.
+ * @throws only until the replacement is registered; a later failure is returned
+ */
+export function replaceAndStore(session: Session, version: VersionToStore): Promise<UnfinishedStoring | undefined> {
   const vault = connect(session);
+  const unfiledCases = new Set(version.caseNumbers);
+  let isReplaced = false;
+  let object: VaultObject | undefined;
 
-  const object = await storeContent(vault, {
+  async function attempt(): Promise<UnfinishedStoring | undefined> {
+    try {
+      object ??= await storeVersion(vault, version, () => {
+        isReplaced = true;
+      });
+      for (const number of unfiledCases) {
+        await vault.addCase(object.id, number);
+        unfiledCases.delete(number);
+      }
+      return undefined;
+    } catch (cause) {
+      if (!isReplaced) throw cause;
+      reportRefusal(cause);
+      const error = isAttestryError(cause) ? cause : new AttestryError("FATAL_INTERNAL", undefined, { cause });
+      return { caseNumbers: object && [...unfiledCases], error, retry: attempt };
+    }
+  }
+  return attempt();
+}
+
+function storeVersion(vault: VaultClient, version: VersionToStore, onReplaced: () => void): Promise<VaultObject> {
+  const { file, statements, recordClass } = version;
+  return storeContent(vault, {
     purpose,
     beginUpload: () =>
       vault.beginUpload({
@@ -60,10 +96,9 @@ export async function replaceAndStore(session: Session, version: VersionToStore)
       if (!equalBytes(parseStatement(statement).digest, hash)) throw new AttestryError("CONFLICT_FILE_CHANGED");
       await vault.labelUpload(id, await createObjectLabel(file));
       await submitAmendment(statements);
+      onReplaced();
       return statement;
     },
     retryDelayMs: (_, failures) => (failures > maxFailures ? undefined : backOff(failures, 500, 8000)),
   });
-
-  for (const number of caseNumbers) await vault.addCase(object.id, number);
 }

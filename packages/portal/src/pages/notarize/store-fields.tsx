@@ -34,9 +34,9 @@ export function StoreFields({ words, vault, storeRequest, onChange }: StoreField
         <ChoiceField
           id="record-class"
           label={words.recordClass}
-          options={classes.map(({ name }) => [name, name] as const)}
-          value={storeRequest.recordClass ?? "general"}
-          onChange={(recordClass) => onChange({ recordClass })}
+          options={[["", words.defaultClass], ...classes.map(({ name }) => [name, name] as const)]}
+          value={storeRequest.recordClass ?? ""}
+          onChange={(recordClass) => onChange(recordClass === "" ? {} : { recordClass })}
         />
       )}
     </div>

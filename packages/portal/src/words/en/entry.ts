@@ -73,6 +73,16 @@ export const words = {
       notStored: "The file itself is not sent. Keep it.",
       notPermitted: "The earlier version is stored, but your role cannot store the new one. Keep the file.",
       sending: "Storing the new version",
+      unstored: {
+        heading: "The registration is replaced, but the new version is not stored yet",
+        text: "Keep the file. To store it after you leave this page, open “Certify a file”, select “Also store the files”, drop the file, and select “No, use the existing registration”.",
+      },
+      unfiled: (numbers: string): { heading: string; text: string } => ({
+        heading: `The new version is stored, but is not filed under ${numbers} yet`,
+        text: "The registration is replaced. After you leave this page, you can file the new version from “Stored files”.",
+      }),
+      retry: "Try again now",
+      done: "The new version is stored.",
     },
     reason: "Reason",
     reasonHint: "This is public. Do not enter names or other personal data.",

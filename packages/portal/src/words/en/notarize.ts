@@ -50,6 +50,7 @@ export const words = {
       alsoStore: "Also store the files",
       hint: "Then they are sent to Stored files, where they are encrypted and every use is recorded.",
       recordClass: "Record class",
+      defaultClass: "general, or the earlier version’s class",
       dropHint: "Any kind and size. The files are sent to Stored files.",
       sending: "Being stored",
       stored: "Stored",

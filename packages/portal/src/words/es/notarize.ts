@@ -57,6 +57,7 @@ export const words: typeof en = {
       alsoStore: "Guardar también los archivos",
       hint: "Entonces también se envían a Archivos guardados, donde se cifran y se anota cada uso.",
       recordClass: "Clase documental",
+      defaultClass: "general, o la de la versión anterior",
       dropHint: "De cualquier tipo y tamaño. Los archivos se envían a Archivos guardados.",
       sending: "Guardando",
       stored: "Guardado",
