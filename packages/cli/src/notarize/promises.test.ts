@@ -16,6 +16,8 @@ import {
   type Version,
   withdraw,
 } from "../../test-kit/files/model.ts";
+import { watchFolder, watchTwoScanners } from "../../test-kit/files/scanners.ts";
+import { fitRequest, noteSent, sendVersion, tryWhatIsForbidden } from "../../test-kit/files/send-version.ts";
 import { createKeySenders, createTokenSenders, digestOf, type Sender } from "../../test-kit/files/senders.ts";
 import { type Site, startSite } from "../../test-kit/files/site.ts";
 import {
@@ -33,8 +35,9 @@ import {
 import {
   addFile,
   chooseNumber,
+  editFile,
   type Issuer,
-  isOrdinary,
+  isFirstTime,
   nameOf,
   newPath,
   notarizeFiles,
@@ -76,9 +79,9 @@ const defineRequest = <Choices>(
 const fileEvents = [
   defineEvent(2, {}, (world: World) => `create ${nameOf(addFile(world, newPath(world), addVersion(world)))}`),
 
-  defineEvent(4, { file: anyOne }, (world: World, choices) => {
+  defineEvent(4, { file: anyOne, keepsTime: oneIn(2) }, (world: World, choices) => {
     const file = pick(world.files.values(), choices.file);
-    return file && `edit ${nameOf(addFile(world, file.path, addVersion(world), file.proofOf))}`;
+    return file && editFile(world, file, choices.keepsTime);
   }),
 
   defineEvent(6, { file: anyOne, copy: oneIn(3), move: oneIn(3), withProof: oneIn(2) }, (world: World, choices) => {
@@ -111,10 +114,20 @@ const fileEvents = [
 const requestChoices = { subject: oneIn(2), store: oneIn(2), revive: oneIn(6), addPage: oneIn(3) };
 const sendChoices = { ...requestChoices, version: anyOne, sender: anyOne, isOtherRecord: oneIn(3) };
 
+const watchChoices = {
+  replaceChanged: oneIn(2),
+  isUnedited: oneIn(4),
+  keepsTime: oneIn(2),
+  file: anyOne,
+  server: anyOne,
+};
+const hasCommand = ({ issuer }: World): boolean => issuer.ways.some(({ isCommand }) => isCommand);
+
 const requests = [
   defineRequest(6, { ...requestChoices, force: oneIn(3) }, (world, file, choices, way) => async () => {
     const { store, force, revive } = choices;
-    const subject = chooseNumber(world, file.version, choices.subject);
+    // A clerk need not repeat the number of a file that has its proof.
+    const subject = choices.subject || !file.proofOf ? chooseNumber(world, file.version, choices.subject) : undefined;
     const request = { subject, store, force, revive, addPage: choices.addPage && subject !== undefined };
     return `notarize ${nameOf(file)} ${describe(way, request, await notarizeFile(world, way, file, request))}`;
   }),
@@ -126,19 +139,9 @@ const requests = [
     // The same attachment may belong to a second record.
     const record = choices.isOtherRecord ? pick(world.versions, choices.version + 1)?.number : undefined;
     const subject = record ?? chooseNumber(world, version, choices.subject);
-    const options = { ...choices, subject, addPage: choices.addPage && subject !== undefined };
-    const request = Object.fromEntries(sender.options.map((name) => [name, options[name]]));
-
-    return async () => {
-      const { proof, ...outcome } = await sender.send(version.bytes, request);
-      if (isOrdinary(world, version, request))
-        assert.notEqual(outcome.status, "refused", `${version.name} was refused: ${outcome.message}`);
-      if (proof !== undefined) {
-        noteNotarized(world, version, proof, request);
-        noteStored(version, outcome, request);
-      }
-      return `send ${version.name} ${describe(sender, request, outcome)}`;
-    };
+    const request = fitRequest(sender, { ...choices, subject, addPage: choices.addPage && subject !== undefined });
+    return async () =>
+      `send ${version.name} ${describe(sender, request, await sendVersion(world, sender, version, request))}`;
   }),
 
   defineRequest(8, { store: oneIn(2), force: oneIn(6) }, (world, _file, { store, force }, way) => async () => {
@@ -148,21 +151,34 @@ const requests = [
     return `notarize the folder ${describe(way, request)}`;
   }),
 
-  defineRequest(3, { replaceChanged: oneIn(2) }, (world, _file, { replaceChanged }, way) => async () => {
-    if (!way.isCommand) return undefined;
+  // A scheduled job watches the folder. Usually somebody has edited a file since its last run.
+  defineEvent(4, watchChoices, async (world: World, { replaceChanged, isUnedited, keepsTime, ...choices }) => {
+    if (!hasCommand(world)) return undefined;
+    world.site.chooseServer(choices.server);
+    const edit = isUnedited
+      ? ""
+      : `${editFile(world, pick(world.files.values(), choices.file) as ModelFile, keepsTime)}, and `;
     const files = [...world.files.values()];
     const changed = files.filter(({ version, proofOf }) => replaceChanged && (proofOf ?? version) !== version);
     const numbers = changed.map(({ path }) => readNumber(world, readProofBeside(path)));
-    const watch = () =>
-      runForOutcomes(world.site, ["watch", world.folder, ...toFlags({ once: true, settle: "1", replaceChanged })]);
+    const watch = () => watchFolder(world, world.folder, { replaceChanged });
 
     const others = files.filter((file) => !changed.includes(file));
     const outcomes = await notarizeFiles(world, others, {}, watch);
     for (const [position, file] of changed.entries()) {
       assert.ok(outcomes.has(file.path), `the change of ${nameOf(file)} was not noticed`);
-      if (outcomes.get(file.path)?.status === "done") noteReplacement(world, file, file, numbers[position]);
+      const { status, message } = outcomes.get(file.path) as Outcome;
+      if (isPlainReplacement(world, file, file.version)) assert.equal(status, "done", `${nameOf(file)}: ${message}`);
+      if (status === "done") noteReplacement(world, file, file, numbers[position]);
     }
-    return `watch the folder ${describe(way, { replaceChanged })}`;
+    return `${edit}watch the folder ${describe({ name: "the command" }, { replaceChanged })}`;
+  }),
+
+  // Each run of `watch` waits a second for its files to settle, so this happens at most once in a story.
+  defineEvent(1, {}, async (world: World) => {
+    if (!hasCommand(world) || !isFirstTime(world, "two scanners")) return undefined;
+    await watchTwoScanners(world);
+    return "watch the folders of two scanners";
   }),
 
   // The clerk seals a version from the folder, or else one that came by mail without its proof.
@@ -236,7 +252,7 @@ const requests = [
       const request = { supersedes: `${old.path}.proof`, store: choices.store };
       const outcome = (await way.notarize([file.path], request)).get(file.path) as Outcome;
 
-      if (version.state === "unregistered" && listVersionsAt(world, old).length === 1 && hasOneEntry(target))
+      if (isPlainReplacement(world, old, version))
         assert.equal(outcome.status, "done", `${nameOf(file)}: ${outcome.message}`);
       if (outcome.status !== "refused") {
         noteReplacement(world, old, file, number);
@@ -253,13 +269,17 @@ const requests = [
       const args = ["vault", "erase", id, "--order", "order 12", "--purpose", "expunged", "--yes"];
       assert.equal((await runForOutcomes(world.site, args)).get("")?.status, "done");
     }
-    version.storage = "erased";
+    Object.assign(version, { storage: "erased", sentObjects: new Map(), otherIssuersObject: undefined });
     return `erase ${version.name}`;
   }),
 ];
 
-const hasOneEntry = ({ state, copies, hasReplacedItself }: Version): boolean =>
-  state === "in force" && copies.length === 1 && !hasReplacedItself;
+/** Whether a new version takes the place of a file's only entry, which leaves no reason for a refusal. */
+function isPlainReplacement(world: World, old: ModelFile, version: Version): boolean {
+  const { state, copies, hasReplacedItself } = old.proofOf as Version;
+  const hasOneEntry = state === "in force" && copies.length === 1 && !hasReplacedItself;
+  return version.state === "unregistered" && listVersionsAt(world, old).length === 1 && hasOneEntry;
+}
 
 /** Starts each request at the next server, without waiting for the others. */
 const sendAtOnce = <Result>({ site }: World, sends: readonly (() => Promise<Result>)[]): Promise<Result[]> =>
@@ -302,25 +322,31 @@ const simultaneousEvents = [
     return `replace ${target.name} twice at once ${describe({ name: "the library" }, { store, revokes })}`;
   }),
 
-  // Two programs store a file under one number: the same file, or two different files.
-  defineEvent(3, { isSame: oneIn(2) }, async (world: World, { isSame }) => {
-    const first = addVersion(world);
-    const versions = [first, isSame ? first : addVersion(world)];
-    const request = { subject: `${world.id}-${world.versions.length}-new`, store: true };
-    const sender = world.issuer.senders[0] as Sender;
-    const sends = versions.map((version) => () => sender.send(version.bytes, request));
-    const outcomes = await sendAtOnce(world, sends);
+  // Two programs store at the same moment: one file for one record, two files for one record, or one file for two records.
+  defineEvent(4, { pairing: anyOne, sender: anyOne }, async (world: World, choices) => {
+    const pairing = pick(["one file for two records", "two files for one record", "one file twice"], choices.pairing);
+    const storers = world.issuer.senders.filter(({ options }) => options.includes("store"));
+    const sender = pick(storers, choices.sender) as Sender;
+    const version = addVersion(world);
+    const first = { version, request: { subject: `${world.id}-${world.versions.length}-new`, store: true } };
+    const second = { version, request: { ...first.request } };
+    if (pairing === "two files for one record") second.version = addVersion(world);
+    if (pairing === "one file for two records") second.request.subject += "-too";
 
-    assert.equal(outcomes.filter(({ proof }) => proof).length, isSame ? 2 : 1, outcomes[0]?.message);
-    if (isSame) assert.equal(outcomes[0]?.object, outcomes[1]?.object, `${first.name} is stored twice`);
-    for (const [position, outcome] of outcomes.entries()) {
-      if (outcome.proof === undefined) continue;
-      noteNotarized(world, versions[position] as Version, outcome.proof, request);
-      noteStored(versions[position] as Version, outcome, request);
-    }
-    return `store ${versions.map(({ name }) => name).join(" and ")} under one number at once`;
+    const sends = [first, second].map((each) => async () => ({
+      ...each,
+      sent: await sender.send(each.version.bytes, each.request),
+    }));
+    const results = await sendAtOnce(world, sends);
+
+    const refusals = results.flatMap(({ sent }) => (sent.proof === undefined ? [sent.message] : []));
+    assert.equal(refusals.length, second.version === version ? 0 : 1, `storing ${pairing}, refused were: ${refusals}`);
+    for (const { version, sent, request } of results) noteSent(world, version, sent, request);
+    return `store ${pairing} at once (${version.name}) through ${sender.name}`;
   }),
 ];
+
+const otherIssuersChoices = { version: anyOne, isSameNumber: oneIn(2), store: oneIn(2), revokes: oneIn(2) };
 
 const otherEvents = [
   defineEvent(4, { server: anyOne }, async (world: World, { server }) => {
@@ -329,16 +355,19 @@ const otherEvents = [
   }),
 
   // Another office files the same form, under a number of its own or under the same number.
-  defineEvent(3, { version: anyOne, isSameNumber: oneIn(2), revokes: oneIn(2) }, async (world: World, choices) => {
+  defineEvent(3, otherIssuersChoices, async (world: World, choices) => {
     const version = pick(world.versions, choices.version) as Version;
     if (version.otherIssuersCopy !== undefined) return undefined;
     const options = { ...world.site.options(), token: world.otherIssuerToken };
     const subject = (choices.isSameNumber ? version.number : undefined) ?? `other-${world.id}-${version.name}`;
-    const { proof } = await notarize(version.bytes, { ...options, subject, addPage: true });
+    const store = choices.store && version.storage !== "erased";
+    const { proof, object } = await notarize(version.bytes, { ...options, subject, store, addPage: true });
     if (choices.revokes) await revoke(proof, { ...options, reason });
 
     version.otherIssuersCopy = { bytes: version.bytes, proof, isInForce: !choices.revokes };
-    return `another issuer notarizes ${choices.revokes ? "and revokes " : ""}${version.name}`;
+    version.otherIssuersObject = object;
+    if (object !== undefined) version.storedNumbers.set(object, subject);
+    return `another issuer ${store ? "stores" : "notarizes"} ${choices.revokes ? "and revokes " : ""}${version.name}`;
   }),
 
   defineEvent(1, {}, async ({ site }: World) => {
@@ -349,16 +378,15 @@ const otherEvents = [
 
 /** Verifying is the costly part, so an expectation is checked again only once the log has grown or the server changed. */
 async function checkPromises(world: World): Promise<void> {
-  const { site, checked } = world;
+  const { site } = world;
+  await tryWhatIsForbidden(world);
   const { treeSize } = await createNotaryClient({ url: site.url() }).status();
 
-  for (const version of world.versions) {
-    const expectation = JSON.stringify([version.name, version.state, version.storage, version.copies.length]);
-    const count = checked.size;
-    if (checked.add(`${expectation} ${treeSize} ${site.url()}`).size === count) continue;
-    await checkStanding(world, version);
-    await checkStorage(world, version);
-  }
+  const dueVersions = world.versions.filter(({ name, state, storage, copies }) =>
+    isFirstTime(world, JSON.stringify([name, state, storage, copies.length, treeSize, site.url()])),
+  );
+  const checks = dueVersions.flatMap((version) => [checkStanding(world, version), checkStorage(world, version)]);
+  for (const result of await Promise.allSettled(checks)) if (result.status === "rejected") throw result.reason;
 }
 
 async function checkStanding({ site }: World, version: Version): Promise<void> {
@@ -375,7 +403,8 @@ async function checkStanding({ site }: World, version: Version): Promise<void> {
 
 async function checkStorage(world: World, version: Version): Promise<void> {
   const objects = (await listObjects(world, version)).filter(({ state }) => state === "whole");
-  assert.equal(objects.length > 0, version.storage === "stored", `${version.name} should be ${version.storage}`);
+  const isStored = objects.some(({ id }) => id !== version.otherIssuersObject);
+  assert.equal(isStored, version.storage === "stored", `${version.name} should be ${version.storage}`);
   for (const { id, subject } of objects)
     assert.equal(subject, version.storedNumbers.get(id) ?? subject, `${version.name} is stored under another number`);
   const entries = new Set(objects.map(({ entryIndex }) => entryIndex));
@@ -400,25 +429,28 @@ async function createIssuer(site: Site, kind: "key" | "token"): Promise<Issuer> 
 
 const postgres = postgresForTests();
 const sites = [
-  { name: "one server", stories: 32, skip: false, createDatabase: async () => undefined },
+  { name: "one server", stories: 32, raceFactor: 1, skip: false, createDatabase: async () => undefined },
   {
     name: "two servers",
     stories: 12,
+    // Requests at the same moment are what a second server changes, and its few stories must include them.
+    raceFactor: 4,
     skip: postgres.skip ?? (runs(32) < 8 && "npm run test:full runs it"),
     createDatabase: async () => (await postgres.server()).createDatabase(),
   },
 ];
 
 for (const kind of ["key", "token"] as const)
-  for (const { name, stories, skip, createDatabase } of sites)
+  for (const { name, stories, raceFactor, skip, createDatabase } of sites)
     test(`with a ${kind} and ${name}, every way in keeps the promises about files`, { skip }, async (t) => {
       const site = await startSite(t, await createDatabase());
       const [issuer, otherIssuerToken] = [await createIssuer(site, kind), await site.addToken("Licenses")];
+      const races = simultaneousEvents.map((event) => ({ ...event, weight: event.weight * raceFactor }));
       let storyCount = 0;
 
       await testPromises<World>({
-        events: [...fileEvents, ...requests, ...simultaneousEvents, ...otherEvents],
-        // Each story begins with a notarized file, since most events need one.
+        events: [...fileEvents, ...requests, ...races, ...otherEvents],
+        // Each story begins with a stored file and a file that is only notarized, since most events need a proof.
         async startStory() {
           const id = `story${++storyCount}`;
           const surroundings = { site, issuer, otherIssuerToken, folder: join(site.home, id) };
@@ -426,6 +458,8 @@ for (const kind of ["key", "token"] as const)
           const file = addFile(world, newPath(world), addVersion(world));
           const subject = chooseNumber(world, file.version, storyCount % 2 === 0);
           await notarizeFile(world, issuer.ways.at(-1) as Way, file, { subject, store: true });
+          const unstored = addFile(world, newPath(world), addVersion(world));
+          await notarizeFile(world, issuer.ways[0] as Way, unstored, { subject: `${id}-unstored` });
           return world;
         },
         checkPromises,

@@ -12,6 +12,8 @@ export interface Version {
   readonly numbers: Set<string>;
   /** By the id of each stored file, the record number that its caller named. */
   readonly storedNumbers: Map<string, string>;
+  /** By record number, the stored file that a program's request was last answered with. A repeat must get the same. */
+  readonly sentObjects: Map<string | undefined, string>;
   /** What people were given of it, besides the bare file. */
   copies: Copy[];
   /** The version that replaced it, unless it was put back in force since. */
@@ -20,6 +22,8 @@ export interface Version {
   hasReplacedItself?: true;
   /** If another issuer has an entry of the same bytes, the bytes alone name no record. */
   otherIssuersCopy?: Copy;
+  /** The id of the file that the other issuer has stored. */
+  otherIssuersObject?: string | undefined;
 }
 
 /** A file with its proof, or a sealed PDF, which has its proof inside. */
@@ -52,7 +56,7 @@ export function createModel(id: string): Model {
 export function addVersion({ id, versions }: Model): Version {
   const name = `version ${versions.length + 1}`;
   const bytes = testPdf(`${name} of ${id}`);
-  const record = { number: undefined, numbers: new Set<string>(), storedNumbers: new Map() };
+  const record = { number: undefined, numbers: new Set<string>(), storedNumbers: new Map(), sentObjects: new Map() };
   const version: Version = { name, bytes, state: "unregistered", storage: "none", copies: [], ...record };
   versions.push(version);
   return version;
@@ -89,5 +93,6 @@ export function withdraw(version: Version): void {
   if (version.state === "unregistered") return;
   version.state = "withdrawn";
   version.numbers.clear();
+  version.sentObjects.clear();
   for (const copy of version.copies) copy.isInForce = false;
 }

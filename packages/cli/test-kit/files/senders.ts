@@ -4,7 +4,7 @@ import { createHash, randomUUID } from "node:crypto";
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { defaultSubject, type Signer, signStatement } from "@attestry/core";
-import { createNotaryClient } from "@attestry/core/client";
+import { createNotaryClient, createVaultClient } from "@attestry/core/client";
 import { notarize } from "../../src/library/index.ts";
 import { resolveIdentity } from "../../src/settings/identity.ts";
 import { type Json, run } from "../program.ts";
@@ -134,6 +134,18 @@ export function createTokenSenders(site: Site, token: string): Sender[] {
       options: [...claimOptions, "store"],
       send: (bytes, { store, ...request }) =>
         store ? call(`/v1/files?${toQuery(request)}`, bytes) : call("/v1/notarize", describeFile(bytes, request)),
+    },
+    {
+      name: "a resumable upload",
+      options: [...claimOptions, "store"],
+      async send(bytes, { store, ...request }) {
+        if (!store) return call("/v1/notarize", describeFile(bytes, request));
+        const vault = createVaultClient({ url: site.url(), token });
+        const id = await vault.beginUpload({ size: bytes.length, contentType });
+        await vault.append(id, 0, bytes);
+        const query = toQuery({ ...request, sha256: digestOf(bytes).toString("hex") });
+        return call(`/v1/uploads/${id}/notarize?${query}`, new Uint8Array());
+      },
     },
   ];
 }

@@ -3,7 +3,7 @@ import { cpSync, mkdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { createVaultClient } from "@attestry/core/client";
 import { pick } from "../../../core/test-kit/promises.ts";
-import { runJson, type Scope, startNotary, temporaryHome } from "../program.ts";
+import { type RunningNotary, runJson, type Scope, startNotary, temporaryHome } from "../program.ts";
 
 export type Site = Awaited<ReturnType<typeof startSite>>;
 
@@ -22,16 +22,19 @@ export async function startSite(t: Scope, database?: string) {
     servers.push(await start(secondHome));
   }
 
-  const token = readFileSync(join(data, "admin.token"), "utf8").trim();
-  const env = { ATTESTRY_TOKEN: token };
   let choice = 0;
-  const url = (): string => pick(servers, choice)?.url as string;
+  const chosenServer = () => pick(servers, choice) as RunningNotary;
+  const url = (): string => chosenServer().url;
+  // A server that has just started may not know the other server's admin token yet.
+  const adminToken = (): string => readFileSync(join(chosenServer().data, "admin.token"), "utf8").trim();
   const args = (): string[] => ["--server", url(), "--data", data];
 
   return {
     home,
     data,
-    env,
+    get env(): Record<string, string> {
+      return { ATTESTRY_TOKEN: adminToken() };
+    },
     /** The server that gets the next requests. A server has another URL after each restart. */
     url,
     args,
@@ -39,9 +42,10 @@ export async function startSite(t: Scope, database?: string) {
     chooseServer(chosen: number): void {
       choice = chosen;
     },
-    openVault: () => createVaultClient({ url: url(), token }),
-    addToken: async (name: string, role = "issuer"): Promise<string> =>
-      (await runJson(["token", "add", name, "--role", role, ...args()], { home, env })).values[0].token,
+    openVault: () => createVaultClient({ url: url(), token: adminToken() }),
+    async addToken(name: string, role = "issuer"): Promise<string> {
+      return (await runJson(["token", "add", name, "--role", role, ...args()], this)).values[0].token;
+    },
     async restart(): Promise<void> {
       await servers[0]?.stop();
       servers[0] = await start(home);

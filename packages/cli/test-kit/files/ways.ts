@@ -44,6 +44,8 @@ const portal = "https://deeds.example.gov";
 export async function runForOutcomes(site: Site, args: readonly string[], path = ""): Promise<Map<string, Outcome>> {
   const { values, code, stderr } = await runJson([...args, ...site.args()], site);
   assert.notEqual(code, 3, `${args.join(" ")} did not finish: ${JSON.stringify(values)} ${stderr}`);
+  const alarm = values.find(({ status }: Json) => status === "changed" || status === "failed");
+  assert.ok(alarm === undefined || code !== 0, `${args.join(" ")} ended with success after ${JSON.stringify(alarm)}`);
   return new Map(values.map((value: Json) => [value.file ?? path, toOutcome(value)]));
 }
 

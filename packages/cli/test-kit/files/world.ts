@@ -1,9 +1,10 @@
 /** One story of the model-based test of files: its issuer, its folder, and what each answer must agree with. */
 import assert from "node:assert/strict";
-import { mkdirSync, writeFileSync } from "node:fs";
+import { mkdirSync, statSync, utimesSync, writeFileSync } from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { parseProofFile } from "@attestry/core";
 import {
+  addVersion,
   isNumberTaken,
   listVersionsAt,
   type Model,
@@ -30,10 +31,12 @@ export interface World extends Model {
   readonly otherIssuerToken: string;
   readonly folder: string;
   nameCount: number;
+  /** What need not be done or checked again in this story. */
   readonly checked: Set<string>;
   lastRequest?: () => Promise<string | undefined>;
 }
 
+export const isFirstTime = ({ checked }: World, key: string): boolean => checked.size < checked.add(key).size;
 export const newPath = (world: World, folder = world.folder) => join(folder, `file-${++world.nameCount}.pdf`);
 export const nameOf = ({ path, version }: ModelFile) => `${basename(path)} (${version.name})`;
 
@@ -47,6 +50,14 @@ export function writeOutside(path: string, version: Version): ModelFile {
 export function addFile(world: World, path: string, version: Version, proofOf?: Version): ModelFile {
   world.files.set(path, { ...writeOutside(path, version), proofOf });
   return world.files.get(path) as ModelFile;
+}
+
+/** Saves a new version over the file. Some programs then restore the file's time. */
+export function editFile(world: World, { path, proofOf }: ModelFile, keepsTime: boolean): string {
+  const { atime, mtime } = statSync(path);
+  const edited = addFile(world, path, addVersion(world), proofOf);
+  if (keepsTime) utimesSync(path, atime, mtime);
+  return `edit ${nameOf(edited)}${keepsTime ? " and keep its time" : ""}`;
 }
 
 /** The number that a clerk gives the version. Two versions share each number, as the pages of one case do. */
@@ -80,7 +91,11 @@ export function noteStored(version: Version, { object }: Outcome, request: Notar
   if (request.store) assert.ok(object, `${version.name} was not stored`);
   if (object === undefined) return;
   assert.ok(version.storage !== "erased" || request.revive, `${version.name} was erased, but is reported as stored`);
-  if (request.subject !== undefined) version.storedNumbers.set(object, request.subject);
+  assert.notEqual(object, version.otherIssuersObject, `${version.name} was answered with another issuer's file`);
+  if (request.subject !== undefined) {
+    const number = version.storedNumbers.getOrInsert(object, request.subject);
+    assert.equal(number, request.subject, `${version.name} was answered with another record's file`);
+  }
   version.storage = "stored";
 }
 
@@ -114,7 +129,7 @@ export async function notarizeFiles(
     }
     if (outcome.status === "done") noteProofBeside(world, file);
     assert.equal(file.proofOf, version, `${nameOf(file)} got no proof`);
-    noteStored(version, outcome, request);
+    noteStored(version, outcome, { ...request, subject });
   }
   return outcomes;
 }
@@ -137,7 +152,7 @@ export function noteReplacement(
   assert.ok(successor === version, `${target.name} has two successors: ${successor.name} and ${version.name}`);
 
   // Declaring a file its own replacement may end its earlier proofs, or leave them.
-  if (target === version) Object.assign(version, { copies: [], hasReplacedItself: true });
+  if (target === version) Object.assign(version, { copies: [], sentObjects: new Map(), hasReplacedItself: true });
   for (const earlier of listVersionsAt(world, old)) {
     if (earlier === version) continue;
     if (earlier.state === "in force") earlier.successor = version;
