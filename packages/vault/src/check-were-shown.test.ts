@@ -1,6 +1,6 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { bulkPurposes, sourceFilingOrder } from "@attestry/core/internal/orders";
+import { bulkPurposes, previewPurpose, sourceFilingOrder } from "@attestry/core/internal/orders";
 import type { Principal } from "@attestry/notary/internal/access";
 import type { FoundEntry } from "@attestry/notary/internal/log";
 import { checkWereShown } from "./check-were-shown.ts";
@@ -37,6 +37,7 @@ function check(
 test("a person hands a redacted copy over only after its maker or they themselves have read it", async () => {
   const stored = ["stored", "Lee"] as const;
   await assert.rejects(check([stored, ["exported", "Lee"], ["read", "Kim"]]), refusal);
+  await assert.rejects(check([stored, ["read", "Lee", previewPurpose]]), refusal);
   await check([stored, ["read", "Lee"]]);
   await check([stored, ["read", "Sam"]]);
   await assert.rejects(check([stored], sam, "signed"), refusal);

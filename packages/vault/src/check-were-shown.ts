@@ -3,7 +3,7 @@
  * and therefore every notary of a database, and a restored one, knows it.
  */
 import { AttestryError, type CustodyEvent } from "@attestry/core";
-import { bulkPurposes, vaultActionOf } from "@attestry/core/internal/orders";
+import { bulkPurposes, previewPurpose, vaultActionOf } from "@attestry/core/internal/orders";
 import { isProgramLabel, labelOf, type Principal, signInMethodOf } from "@attestry/notary/internal/access";
 import { findAllEntries } from "@attestry/notary/internal/log";
 import type { Notary } from "@attestry/notary/internal/notary";
@@ -16,6 +16,7 @@ interface ShownDeps {
 
 /** Far more statements than one content has. */
 const maxStatements = 1000;
+const unseenPurposes = new Set<string>([bulkPurposes.renewal, previewPurpose]);
 
 /** A copy that the command made, or that was stored again, is linked to no original. Its content's statement says what it is. */
 async function isRedactedCopy(
@@ -36,7 +37,7 @@ async function isRedactedCopy(
 function wasShown(events: readonly CustodyEvent[], sender: Principal): boolean {
   const maker = events.find(({ action }) => action === "stored")?.who;
   const viewers = events
-    .filter(({ action, who, purpose }) => action === "read" && !isProgramLabel(who) && purpose !== bulkPurposes.renewal)
+    .filter(({ action, who, purpose }) => action === "read" && !isProgramLabel(who) && !unseenPurposes.has(purpose))
     .map(({ who }) => who);
 
   if (signInMethodOf(sender.kind) !== "session") return viewers.length > 0;

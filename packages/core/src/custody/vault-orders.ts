@@ -22,6 +22,8 @@ export const disposalApprovalOrder = (id: string, notBefore: number): string =>
 
 /** The purposes of the commands that go through all stored files. Nobody looks at the files, and no outsider gets them. */
 export const bulkPurposes = { export: "export of all data", renewal: "renewal of evidence" } as const;
+/** The purpose of a browser that reads a recording only to make its thumbnail. Nobody looks at that recording either. */
+export const previewPurpose = "making a preview";
 
 const filedPattern = /^filed (in case|with record) ([a-z2-7]{26})$/;
 const approvedPattern =

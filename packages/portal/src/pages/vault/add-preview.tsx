@@ -3,6 +3,7 @@
  * recorded like any other viewing.
  */
 import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+import { previewPurpose } from "@attestry/core/internal/orders";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { readPreview } from "../../object-label.ts";
@@ -30,7 +31,7 @@ export function AddPreview({
     ["video", "audio"].includes(mediaKindOf(object)) && baseMediaTypeOf(object) !== transportStreamType;
   if (!hasPermission("object:classify") || !isPlayableByUrl) return null;
   const add = async (): Promise<void> => {
-    const preview = await readPreview(contentUrlOf(object, words.results.previewPurpose));
+    const preview = await readPreview(contentUrlOf(object, previewPurpose));
     if (preview === undefined) setUnplayable(true);
     else onAdded(await vault.addPreview(object.id, preview));
   };

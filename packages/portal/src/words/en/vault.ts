@@ -62,7 +62,6 @@ export const words = {
     pages: "Pages",
     newest: "Newest",
     makePreview: "Create a preview (recorded as a viewing)",
-    previewPurpose: "making a preview",
     older: "Stored earlier",
     stored: "Stored",
   },

@@ -64,7 +64,6 @@ export const words: typeof en = {
     pages: "Páginas",
     newest: "Más recientes",
     makePreview: "Crear vista previa (se anota como consulta)",
-    previewPurpose: "crear una vista previa",
     older: "Guardados antes",
     stored: "Guardado",
   },
