@@ -83,7 +83,9 @@ function ExportDialog({
     exhibits: exhibits.toSorted((a, b) => a.entryIndex - b.entryIndex).map(({ id }) => id),
     ...(chosenCase && { case: chosenCase }),
   };
-  const { value: preview, problem } = useRemote(async () => (await loadSenderClient()).preview(scope), chosenCase);
+  // An attempt that failed has added custody events, which the next recipient would get.
+  const loadPreview = async () => (await loadSenderClient()).preview(scope);
+  const { value: preview, problem } = useRemote(loadPreview, `${idempotencyKey} ${chosenCase}`);
   const caseChoices = useRef<readonly string[]>([]);
   caseChoices.current = preview?.cases ?? caseChoices.current;
   const needsCase = caseChoices.current.length > 1 && chosenCase === "";
@@ -254,6 +256,7 @@ function ExportResult({ result }: { readonly result: CourtPackage | DisclosureRe
       </p>
     );
   const { state, address = "" } = result.disclosure;
+  if (mustRepeat(result)) return <Alert tone="error" isSlim text={words.list.states[state]} />;
   if (result.link === undefined)
     return <p role="status">{state === "delivered" ? words.sent(address) : words.list.states[state]}</p>;
   return (
