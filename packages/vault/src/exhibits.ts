@@ -156,11 +156,14 @@ export function createExhibits(deps: ExhibitDeps): Exhibits {
     listFiledInCase,
     readExhibit: async (ref) => describeExhibit(await lookup.findLatest(ref)),
     async readExhibitToDisclose(ref) {
-      const exhibit = await describeExhibit(await lookup.findLatest(ref));
+      const { mainObject } = await loadGroup(await lookup.findLatest(ref));
       const omittedIds = new Set<string>();
-      for (const part of await binding.partsOf(await lookup.findLatest(exhibit.object.id)))
+      for (const part of await binding.partsOf(mainObject))
         if (await binding.isMisjoined(part))
           for (const { id } of [part, ...(await binding.partsOf(part))]) omittedIds.add(id);
+
+      // This comes second, since the upgrade may separate a file meanwhile, which then no longer counts as misjoined.
+      const exhibit = await describeExhibit(await lookup.findLatest(ref));
       return { ...exhibit, parts: exhibit.parts.filter(({ id }) => !omittedIds.has(id)) };
     },
     async listCaseExhibits(number) {

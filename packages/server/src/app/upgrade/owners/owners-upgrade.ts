@@ -44,7 +44,8 @@ export interface OwnersUpgradeDeps {
 }
 
 const maxStartDelayMs = 20_000;
-const retryIntervalMs = 6 * 3_600_000;
+/** Milliseconds. A full disk is soon mended. Damage is not, and each attempt goes through all files. */
+const [shortWait, waitAfterDamage] = [5 * 60_000, 6 * 3_600_000];
 const isDamage = hasCode("UNAVAILABLE_MISMATCH", "FATAL_CORRUPT");
 const actor = { who: "notary (upgrade)", purpose: "a register's paper is kept as long as its record" };
 
@@ -54,10 +55,15 @@ export async function findOwnersUpgrade(deps: OwnersUpgradeDeps): Promise<Owners
   const isFinished = (): Promise<boolean> => isStated(issuer.notaryState, sidecarsCheckedFact);
   if ((await isFinished()) || !(await hasEarlierFiles(deps.vault, predatesContentRule))) return undefined;
   let isStarted = false;
+  let waitMs = shortWait;
   async function run(signal: AbortSignal): Promise<void> {
-    if (isStarted && !(await isFinished()) && (await deps.mayWrite())) await upgradeAll(deps, signal);
+    if (!isStarted || (await isFinished()) || !(await deps.mayWrite())) return;
+    await upgradeAll(deps, signal).catch((error: unknown) => {
+      waitMs = isDamage(error) ? waitAfterDamage : shortWait;
+      throw error;
+    });
   }
-  const schedule = runEvery("finding the owners of stored files", retryIntervalMs, run, { logger });
+  const schedule = runEvery("finding the owners of stored files", () => waitMs, run, { logger });
   return {
     isFinished,
     start() {
