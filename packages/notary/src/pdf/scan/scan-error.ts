@@ -39,6 +39,6 @@ export function isUndrawable(error: unknown): boolean {
 
 /** For a scan that is stored already: a feed has brought it, or it was taken for whole when it was stored. */
 export function createUndrawableError(number: string | undefined, cause: unknown): AttestryError {
-  const message = `The stored image${number === undefined ? "" : ` of ${number}`} cannot be drawn whole, so it is neither shown nor copied. The office keeps the file as it came. Ask the office to scan the paper again.`;
+  const message = `The stored image${number === undefined ? "" : ` of ${number}`} cannot be drawn whole, so it is neither shown nor copied. The office keeps the file as it came. Ask the office to scan the document again.`;
   return new AttestryError("MALFORMED_REQUEST", message, { data: { fault: "undrawable" }, cause });
 }
