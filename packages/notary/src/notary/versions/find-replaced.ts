@@ -1,11 +1,12 @@
 /** Finds the entry that a statement replaces. The statement has only its leaf hash, which no index has. */
 import { setImmediate as nextTurn } from "node:timers/promises";
 import { entryHashes, equalBytes, fullWidth, hashLength, type Statement } from "@attestry/core";
-import type { FoundEntry } from "../../log/find-entries.ts";
+import type { EntryPage, EntryQuery, FoundEntry } from "../../log/find-entries.ts";
 import type { LogStore } from "../../log/store/log-store.ts";
-import type { Notary } from "../notary.ts";
 
-interface FindReplacedDeps extends Pick<Notary, "find" | "entry"> {
+interface FindReplacedDeps {
+  find(query: EntryQuery): Promise<EntryPage>;
+  entry(index: number): Promise<FoundEntry>;
   readonly store: Pick<LogStore, "readTile">;
 }
 
