@@ -29,7 +29,7 @@ import {
   signingOptionKinds,
 } from "./arguments.ts";
 import { hashContent, isContent } from "./content.ts";
-import { fetchLogOrigins } from "./log-origins.ts";
+import { fetchLogOrigins } from "./server-status.ts";
 import { chooseKey, listStillInForce, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
 import { storeWithKey, storeWithToken } from "./store.ts";
 import type { FileContent, Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";

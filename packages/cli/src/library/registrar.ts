@@ -28,6 +28,7 @@ import { dataFolder } from "../settings/cli-settings.ts";
 import { resolveIdentity } from "../settings/identity.ts";
 import { requireKey } from "./arguments.ts";
 import { findEntryIndex, resolveReference } from "./file-reference.ts";
+import { checkSigningServer } from "./server-status.ts";
 import type { NotarizedBytes, NotarizeOptions, Revoked } from "./types.ts";
 
 type SignerOptions = Pick<NotarizeOptions, "server" | "data" | "key" | "token" | "issuer" | "chain">;
@@ -169,7 +170,10 @@ async function postWithToken(
   request: object,
   { server, data, token = "" }: SignerOptions,
 ): Promise<RegisteredFile> {
-  const send = createSend({ url: chooseServer({ server, data }), token, checkVersion: true });
+  const url = chooseServer({ server, data });
+  await checkSigningServer(url);
+
+  const send = createSend({ url, token });
   const headers = { "idempotency-key": randomUUID() };
   const body = JSON.stringify(request);
   const bytes = await retryRequest(() =>

@@ -15,7 +15,7 @@ import {
   requireKey,
   signingOptionKinds,
 } from "./arguments.ts";
-import { fetchLogOrigins } from "./log-origins.ts";
+import { fetchLogOrigins } from "./server-status.ts";
 import { chooseKey, connectWithKey, registerDigest, toNotarizedBytes } from "./registrar.ts";
 import type { Sealed, SealedBytes, SealOptions } from "./types.ts";
 

@@ -31,6 +31,7 @@ import {
   endWithToken,
   retryRequest,
 } from "./registrar.ts";
+import { checkSigningServer } from "./server-status.ts";
 import type { FileContent, NotarizeOptions } from "./types.ts";
 
 export interface StoredContent extends FileRegistration {
@@ -59,7 +60,8 @@ export async function storeWithToken(
   const { subject, contentType, revive, addPage, replaces } = claims;
   const { recordClass, purpose } = options;
   if (replaces !== undefined) checkNumberKept(replaces, subject);
-  const access = { ...chooseVaultAccess(options, "a token with the role issuer"), timeout, checkVersion: true };
+  const access = { ...chooseVaultAccess(options, "a token with the role issuer"), timeout };
+  await checkSigningServer(access.url);
   const files = createFileClient(access);
 
   await using cleanUp = new AsyncDisposableStack();

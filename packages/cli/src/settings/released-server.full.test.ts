@@ -54,6 +54,45 @@ test("a server of 0.7.0 holds and verifies files and keeps registers, but gets n
   await succeed("register export land --out land.csv");
 });
 
+test("a server of 0.7.0 gets no file from a recorder or a token, but still gets live recordings", {
+  skip,
+}, async (t) => {
+  const { home, url, data, program, attestry, succeed } = await startRelease(t, "b0885a96/attestry-0.7.0.tgz");
+  await succeed("notarize map.txt", { program });
+  await succeed("revoke map.txt --reason error", { program });
+
+  await t.test("a token", async () => {
+    const { token } = JSON.parse(await succeed("token add Permits --role issuer --json", { program }));
+    for (const store of [false, true])
+      await assert.rejects(notarize(Buffer.from("bill"), { server: url, token, store }), {
+        code: "UNSUPPORTED_SERVER",
+      });
+  });
+
+  await t.test("a recorder", async () => {
+    const record = (source: string) => [
+      "record",
+      source,
+      "--name",
+      "van",
+      "--out",
+      "proofs",
+      "--server",
+      url,
+      "--data",
+      data,
+    ];
+    const refused = await run([...record("map.txt"), "--store"], { home });
+    assert.deepEqual([refused.code, /0\.7\.0, which is too old/.test(refused.stderr)], [3, true]);
+
+    const live = await run(record("-"), { home, input: "a live recording" });
+    assert.match(live.stdout, /✓ .*van-\d{8}T/);
+    writeFileSync(join(home, "copy.txt"), "map.txt");
+    assert.match((await attestry("verify copy.txt")).text, /revoked/);
+    assert.doesNotMatch((await attestry("find copy.txt")).text, /van/);
+  });
+});
+
 test("a server of 0.6.0 is refused once, with the cause and the remedy", { skip }, async (t) => {
   const { home, url, data, program, attestry, succeed } = await startRelease(t, "bc6c9c83/attestry-0.6.0.tgz");
   await succeed("notarize deed.txt map.txt", { program });
