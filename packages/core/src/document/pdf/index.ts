@@ -9,6 +9,7 @@ export {
   dictionaryOf,
   encodePdfValue,
   isReference,
+  type PdfCursor,
   type PdfDictionary,
   type PdfReference,
   type PdfValue,

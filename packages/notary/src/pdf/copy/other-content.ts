@@ -2,6 +2,9 @@
 import { decodePdfText, type PdfReader, pagesOf } from "@attestry/core/internal/pdf";
 import { listOf, memberOf } from "./source-pdf.ts";
 
+/** PDFium draws these annotations only if the file has their appearance. Some other viewers make one up. */
+const undrawnSubtypes = ["/Line", "/Polygon", "/PolyLine", "/FreeText", "/Stamp", "/Caret"];
+
 const textOf = (file: Uint8Array): string => Buffer.from(file.buffer, file.byteOffset, file.length).toString("latin1");
 
 /**
@@ -27,7 +30,8 @@ export function hasContentOutsidePages(file: Uint8Array, source: PdfReader): boo
     const isNote =
       !["/Link", "/FreeText", "/Widget"].includes(String(own("/Subtype"))) && decodePdfText(own("/Contents")) !== "";
     const isHidden = (Number(own("/F")) & 0b100010) !== 0 && decodePdfText(own("/V") ?? own("/Contents")) !== "";
-    return isNote || isHidden || own("/FS") !== undefined;
+    const isUndrawn = undrawnSubtypes.includes(String(own("/Subtype"))) && own("/AP") === undefined;
+    return isNote || isHidden || isUndrawn || own("/FS") !== undefined;
   });
   if (holdsMore || pages.some(({ entries }) => entries.has("/AF"))) return true;
 

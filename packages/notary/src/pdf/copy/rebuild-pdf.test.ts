@@ -1,6 +1,13 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { createDeed, createDeedWithFont, createJpeg2000, pictured } from "../../../test-kit/hiding-places.ts";
+import {
+  createDeed,
+  createDeedWithFont,
+  createJpeg2000,
+  pictured,
+  scannedPage,
+  textAt,
+} from "../../../test-kit/hiding-places.ts";
 import { countPages } from "./check-pages.ts";
 import { parseOperations } from "./parse-content.ts";
 import { rebuildPdf } from "./rebuild-pdf.ts";
@@ -37,6 +44,22 @@ test("a letter whose stem is at its edge shows, wherever it falls among the pixe
 test("a JPEG 2000 scan that names its own colors is not coded anew", async () => {
   const { pdf, picturePages } = await rebuild(createDeed(pictured([createJpeg2000("")])));
   assert.deepEqual([picturePages, Buffer.from(pdf).includes("/JPXDecode")], [[], true]);
+});
+
+test("a scan that was pasted into an empty page stays searchable", async () => {
+  const scan = scannedPage(`3 Tr ${textAt(72, 500, "Recognized")}`);
+  const content = scan.content?.replace("612 0 0 680 0 0", "306 0 0 400 50 200");
+  const pdf = createDeed({ ...scan, content, page: "/CropBox[0 0 612 690]" });
+  const [survey] = await surveyPages(pdf, 0, 1);
+  assert.deepEqual(
+    survey?.recognizedWords.map(({ text }) => text),
+    ["Recognized"],
+  );
+});
+
+test("the clerk hears of a drawn comment that only other viewers show", async () => {
+  const page = "/Annots[<</Subtype/Polygon/Rect[9 9 99 99]/Vertices[9 9 99 9 50 99]/C[0 0 1]>>]";
+  assert.equal((await rebuild(createDeed({ page }))).hasUnseenContent, true);
 });
 
 test("common and rare ways to write an operation are read alike", () => {

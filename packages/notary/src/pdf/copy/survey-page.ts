@@ -70,7 +70,8 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     word.every((letter) => letter.isPainted && !hidden.has(letter) && (!asShown || isMarked(asShown, letter)));
   const { shown = [], unseen = [] } = Object.groupBy(words, (word) => (isShown(word) ? "shown" : "unseen"));
 
-  const isScan = objects.pictureArea > 0.5 * (right - left) * (top - bottom);
+  // A scan that was pasted into an empty page has wide margins.
+  const isScan = objects.pictureArea > (shown.length > 0 ? 0.5 : 0.2) * (right - left) * (top - bottom);
   const bare =
     isScan && unseen.length > 0 && (shown.length > 0 ? await renderWithout(page, box, objects.texts) : whole);
   const isRecognized = (word: readonly Letter[]): boolean =>
@@ -78,7 +79,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
   const recognized = unseen.filter(isRecognized);
 
   const isAllShown = strayFonts.length === 0 && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
-  const isAnyShown = isAllShown || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
+  const isAnyShown = shown.length > 0 || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
   const partly = isAnyShown ? "some" : "none";
   page.close();
 
