@@ -1,13 +1,23 @@
 /**
  * A recorder's counter: the notary's processor time to record a scan in Group 4, and to copy it with one area black.
- * The first copy's time is mostly PDFium drawing the covered page.
+ * The first copy's time is mostly PDFium drawing the covered page. For a PDF of text, it is the check of each letter.
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
+import PDFDocument from "pdfkit";
+import { finishDocument } from "../packages/notary/src/pdf/pdf-document.ts";
 import { createLongScan } from "../packages/notary/test-kit/long-scan.ts";
 import { officeAt, secretArea, startInstruments } from "../packages/registers/test-kit/counter.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { processorSeconds, startNotary } from "./notary-process.ts";
+
+/** Each page has 50 lines of about 80 letters. */
+function createTextPdf(pages: number): Promise<Uint8Array> {
+  const document = new PDFDocument({ autoFirstPage: false }).font("Times-Roman").fontSize(11);
+  const line = "The grantor conveys to the grantee lot 7 of block 12 in the Riverside Addition, with all rights.\n";
+  for (let page = 0; page < pages; page++) document.addPage().text(line.repeat(50));
+  return finishDocument(document);
+}
 
 export const benchCounter: Bench = async ({ folder, quick }) => {
   await using stack = new AsyncDisposableStack();
@@ -32,10 +42,16 @@ export const benchCounter: Bench = async ({ folder, quick }) => {
   // Starts the threads, which then stay.
   await measureRecording(1);
   await copy();
+  await clerk.storeScan(await createTextPdf(21));
+  const text = await createTextPdf(20);
   const figures = [
     { ...(await measureRecording(20)), row: "processor time to store, record and stamp a scan of 20 pages" },
     await measure("their first certified copy", copy),
     await measure("a repeated copy", copy),
+    {
+      ...(await measure("store 20 pages of text, and prepare their copy", () => clerk.storeScan(text))),
+      row: "processor time to store a PDF with 20 full pages of text, and to prepare its copy",
+    },
   ];
   if (quick) return figures;
   const limit = await measureRecording(50);
