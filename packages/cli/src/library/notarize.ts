@@ -29,8 +29,8 @@ import {
   signingOptionKinds,
 } from "./arguments.ts";
 import { hashContent, isContent } from "./content.ts";
-import { fetchLogOrigins } from "./server-status.ts";
 import { chooseKey, listStillInForce, readReplacedFile, registerDigest, toNotarizedBytes } from "./registrar.ts";
+import { fetchLogOrigins } from "./server-status.ts";
 import { storeWithKey, storeWithToken } from "./store.ts";
 import type { FileContent, Notarized, NotarizedBytes, NotarizeOptions } from "./types.ts";
 

@@ -15,8 +15,8 @@ import {
   requireKey,
   signingOptionKinds,
 } from "./arguments.ts";
-import { fetchLogOrigins } from "./server-status.ts";
 import { chooseKey, connectWithKey, registerDigest, toNotarizedBytes } from "./registrar.ts";
+import { fetchLogOrigins } from "./server-status.ts";
 import type { Sealed, SealedBytes, SealOptions } from "./types.ts";
 
 const contentType = "application/pdf";

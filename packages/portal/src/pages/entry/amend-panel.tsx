@@ -97,9 +97,13 @@ function AmendForm({ words, statement, signer, session, onDone }: AmendFormProps
     const { replaceAndStore } = await import("./stored-version.ts");
     const { recordClass } = store;
     const caseNumbers = store.mayFile ? store.caseNumbers : [];
-    return replaceAndStore(session, { file, statements, recordClass, caseNumbers, onProgress: setSentFraction }).finally(
-      () => setSentFraction(undefined),
-    );
+    return replaceAndStore(session, {
+      file,
+      statements,
+      recordClass,
+      caseNumbers,
+      onProgress: setSentFraction,
+    }).finally(() => setSentFraction(undefined));
   }
 
   const submit = (event: Event): void => {

@@ -82,7 +82,9 @@ test("if storing fails after the replacement, the page says both, and can finish
   await page.route("**/v1/objects/*/cases**", (route) => route.fulfill({ status: 503 }));
   await page.getByRole("button", { name: "Replace", exact: true }).click();
 
-  await page.getByText("The registration is replaced, but the new version is not stored yet").waitFor({ timeout: 40_000 });
+  await page
+    .getByText("The registration is replaced, but the new version is not stored yet")
+    .waitFor({ timeout: 40_000 });
   await page.locator(".amend").waitFor({ state: "detached" });
   assert.equal(await page.getByText("not revoked or replaced").count(), 0);
   await checkAccessibility(page);

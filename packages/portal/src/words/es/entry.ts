@@ -78,11 +78,11 @@ export const words: typeof en = {
       sending: "Guardando la versión nueva",
       unstored: {
         heading: "La entrada quedó reemplazada, pero la versión nueva aún no está guardada",
-        text: "Conserve el archivo. Para guardarlo después de salir de esta página, abra «Certificar un archivo», marque «Guardar también los archivos», suelte el archivo y elija «No, usar lo ya registrado».",
+        text: "Conserve el archivo. Para guardarlo después de salir de esta página, abra “Certificar un archivo”, marque “Guardar también los archivos”, suelte el archivo y elija “No, usar lo ya registrado”.",
       },
       unfiled: (numbers) => ({
         heading: `La versión nueva está guardada, pero aún no está archivada en ${numbers}`,
-        text: "La entrada quedó reemplazada. Después de salir de esta página, puede archivar la versión nueva desde «Archivos guardados».",
+        text: "La entrada quedó reemplazada. Después de salir de esta página, puede archivar la versión nueva desde “Archivos guardados”.",
       }),
       retry: "Reintentar ahora",
       done: "La versión nueva está guardada.",
