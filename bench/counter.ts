@@ -4,20 +4,10 @@
  */
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import PDFDocument from "pdfkit";
-import { finishDocument } from "../packages/notary/src/pdf/pdf-document.ts";
 import { createLongScan } from "../packages/notary/test-kit/long-scan.ts";
-import { officeAt, secretArea, startInstruments } from "../packages/registers/test-kit/counter.ts";
+import { createTextPdf, officeAt, secretArea, startInstruments } from "../packages/registers/test-kit/counter.ts";
 import type { Bench, Figure } from "./figure.ts";
 import { processorSeconds, startNotary } from "./notary-process.ts";
-
-/** Each page has 50 lines of about 80 letters. */
-function createTextPdf(pages: number): Promise<Uint8Array> {
-  const document = new PDFDocument({ autoFirstPage: false }).font("Times-Roman").fontSize(11);
-  const line = "The grantor conveys to the grantee lot 7 of block 12 in the Riverside Addition, with all rights.\n";
-  for (let page = 0; page < pages; page++) document.addPage().text(line.repeat(50));
-  return finishDocument(document);
-}
 
 export const benchCounter: Bench = async ({ folder, quick }) => {
   await using stack = new AsyncDisposableStack();

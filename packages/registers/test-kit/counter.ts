@@ -29,6 +29,14 @@ export function paper(title: string, secret = "", pages = 1): Promise<Uint8Array
   return finishDocument(doc);
 }
 
+/** Each page has 50 lines of about 80 letters. */
+export function createTextPdf(pages: number): Promise<Uint8Array> {
+  const document = new PDFDocument({ autoFirstPage: false }).font("Times-Roman").fontSize(11);
+  const line = "The grantor conveys to the grantee lot 7 of block 12 in the Riverside Addition, with all rights.\n";
+  for (let page = 0; page < pages; page++) document.addPage().text(line.repeat(50));
+  return finishDocument(document);
+}
+
 export interface Office {
   readonly clerk: CounterClient;
   readonly stranger: CounterClient;

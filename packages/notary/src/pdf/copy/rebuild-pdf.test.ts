@@ -48,7 +48,7 @@ test("a JPEG 2000 scan that names its own colors is not coded anew", async () =>
 
 test("a scan that was pasted into an empty page stays searchable", async () => {
   const scan = scannedPage(`3 Tr ${textAt(72, 500, "Recognized")}`);
-  const content = scan.content?.replace("612 0 0 680 0 0", "306 0 0 400 50 200");
+  const content = String(scan.content).replace("612 0 0 680 0 0", "306 0 0 400 50 200");
   const pdf = createDeed({ ...scan, content, page: "/CropBox[0 0 612 690]" });
   const [survey] = await surveyPages(pdf, 0, 1);
   assert.deepEqual(
