@@ -7,7 +7,7 @@ export const noProgram = 0;
 
 export interface CopyState {
   readonly source: PdfReader;
-  /** From `findHarmlessFonts`. */
+  /** A font's program and its map can be cut to the letters in use, in their order, and so give away hidden words. */
   readonly isFontHarmless: (font: number) => boolean;
   /** The copy of each font, picture and form, so that pages share it as they did in the source. */
   readonly copies: Map<string, PdfDictionary>;

@@ -26,6 +26,8 @@ export interface Letter {
   readonly isPainted: boolean;
   /** False for punctuation, which may vanish in a ruled line, and for a letter of a font that PDFium lacks. */
   readonly isTested: boolean;
+  /** Whether PDFium cannot draw this letter or digit, which other viewers can. */
+  readonly lacksFont: boolean;
 }
 
 /** What the letters of one text object share. */
@@ -70,7 +72,7 @@ export function listObjects(page: number): PageObjects {
   return { texts, pictureArea };
 }
 
-export interface PageWords {
+interface PageWords {
   readonly words: readonly Letter[][];
   /** All that the page uses. */
   readonly fonts: Iterable<number>;
@@ -140,7 +142,7 @@ function readLetter(
   const [x1 = 0, y2 = 0, x2 = 0, y1 = 0] = readFloats(4, (at) => call("FPDFText_GetLooseCharBox", textPage, index, at));
   const { font, angle, isLevel, isPainted } = styleOf(object, index);
   const hasStrokes = right - left > 0.05 && top - bottom > 0.05;
-  const isBlankGlyph = !hasStrokes && /[\p{L}\p{N}]/u.test(text) && font !== noProgram;
+  const isBlank = !hasStrokes && /[\p{L}\p{N}]/u.test(text);
   const xMargin = right - left < thinStroke ? thinStroke / 2 : 0;
   const yMargin = top - bottom < thinStroke ? thinStroke / 2 : 0;
   const box: Box = [left - xMargin, bottom - yMargin, right + xMargin, top + yMargin];
@@ -154,7 +156,8 @@ function readLetter(
     size: isLevel ? y2 - y1 : x2 - x1,
     angle,
     isPainted,
-    isTested: isBlankGlyph || (hasStrokes && !/\p{P}/u.test(text)),
+    isTested: isBlank ? font !== noProgram : hasStrokes && !/\p{P}/u.test(text),
+    lacksFont: isBlank && font === noProgram,
   };
 }
 

@@ -4,8 +4,10 @@ import {
   createDeed,
   createDeedWithFont,
   createJpeg2000,
+  type DeedParts,
   pictured,
   scannedPage,
+  streamOf,
   textAt,
 } from "../../../test-kit/hiding-places.ts";
 import { countPages } from "./check-pages.ts";
@@ -18,11 +20,10 @@ const shown = (text: string) => `0 g BT /F2 12 Tf 72 600 Td (${text}) Tj ET `;
 const hidden = (text: string, font = "F2") => `1 g BT /${font} 12 Tf 72 500 Td (${text}) Tj ET `;
 
 const fontCases: Record<string, [firstPage: string, isFontCopied: boolean]> = {
-  "whose letters were shown before": [shown("Lot 780") + hidden("078"), true],
   "in another font": [shown("Lot") + hidden("078", "F1"), true],
-  "with one new letter": [shown("Lot 78") + hidden("078"), false],
-  "whose letters are shown only later": [hidden("078") + shown("Lot 780"), false],
-  "whose letters were shown in another font": [shown("780").replace("F2", "F1") + hidden("078"), false],
+  "in the same font": [shown("Lot") + hidden("078"), false],
+  // The pages may have been moved since the font was cut.
+  "whose letters are shown before it": [shown("Lot 780") + hidden("078"), false],
   "without a size": [`${shown("Lot")} 0 Tz ${hidden("078")}`, false],
 };
 for (const [name, [firstPage, isFontCopied]] of Object.entries(fontCases))
@@ -55,6 +56,37 @@ test("a scan that was pasted into an empty page stays searchable", async () => {
     survey?.recognizedWords.map(({ text }) => text),
     ["Recognized"],
   );
+});
+
+const recognizedIn = async (parts: DeedParts) =>
+  (await surveyPages(createDeed(parts), 0, 1))[0]?.recognizedWords.length;
+
+test("text that a picture covers is kept only if the picture is a scan of the whole page", async () => {
+  const coveredBy = (pixels: string, placement: string) => {
+    const head = "/Subtype/Image/Width 764/Height 1/BitsPerComponent 8/ColorSpace/DeviceGray";
+    const content = `${textAt(72, 500, "Informant Roe")} q ${placement} cm /P Do Q`;
+    return pictured([streamOf(head, pixels.repeat(382))], content);
+  };
+  assert.equal(await recognizedIn(coveredBy("\0\xff", "612 0 0 792 0 0")), 4);
+  assert.equal(await recognizedIn(coveredBy("\0\xff", "612 0 0 300 0 450")), 0);
+  assert.equal(await recognizedIn(coveredBy("\x50\xa0", "612 0 0 792 0 0")), 0, "the shades of a photograph");
+});
+
+test("a black bar hides a name in a font that only other viewers have", async () => {
+  const letters = "<</Subtype/CIDFontType0/BaseFont/STSong-Light/CIDSystemInfo<</Registry(Adobe)/Ordering(GB1)>>>>";
+  const objects = [
+    `<</Type/Font/Subtype/Type0/BaseFont/STSong-Light/Encoding/UniGB-UCS2-H/DescendantFonts[${letters}]>>`,
+  ];
+  async function isShown(cover: string) {
+    const content = `BT /F2 12 Tf 72 600 Td <738b5c0f660e> Tj ET ${cover}`;
+    const [survey] = await surveyPages(
+      createDeed({ resources: "/Font<</F1 5 0 R/F2 6 0 R>>", content, objects }),
+      0,
+      1,
+    );
+    return survey?.shownWords.some(({ text }) => text === "王小明");
+  }
+  assert.deepEqual([await isShown(""), await isShown("70 595 120 20 re f")], [true, false]);
 });
 
 test("the clerk hears of a drawn comment that only other viewers show", async () => {

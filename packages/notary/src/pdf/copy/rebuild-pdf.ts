@@ -27,7 +27,6 @@ import { hasContentOutsidePages, hasOnlyPages } from "./other-content.ts";
 import { createPageCanvas } from "./page-canvas.ts";
 import { memberOf } from "./source-pdf.ts";
 import type { PageSurvey } from "./survey-page.ts";
-import { findHarmlessFonts } from "./telling-fonts.ts";
 import { addTextLayer, layerFontName } from "./text-layer.ts";
 
 export interface RebuiltPdf {
@@ -50,7 +49,7 @@ export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[
   const source = createPdfReader(await withDocument(file, saveDocument));
   const state: CopyState = {
     source,
-    isFontHarmless: findHarmlessFonts(surveys.map(({ firstUses }) => firstUses)),
+    isFontHarmless: findHarmlessFonts(surveys),
     copies: new Map(),
     streamData: new Map(),
     wholeStreams: new Set(),
@@ -92,6 +91,14 @@ export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[
     hasUnseenContent: isAnyHidden || hasContentOutsidePages(file, source),
     isOriginalBare: picturePages.length === 0 && hasOnlyPages(file, source, state.wholeStreams.size),
   };
+}
+
+/** If any font has hidden text, a font that no page has listed is not harmless either: it may be that font. */
+function findHarmlessFonts(surveys: readonly PageSurvey[]): CopyState["isFontHarmless"] {
+  const uses = surveys.flatMap(({ fonts }) => [...fonts]);
+  const listed = new Set(uses.map(([font]) => font));
+  const telling = new Set(uses.filter(([, hasHiddenText]) => hasHiddenText).map(([font]) => font));
+  return (font) => telling.size === 0 || (listed.has(font) && !telling.has(font));
 }
 
 function copyPage(state: CopyState, page: PdfPage, survey: PageSurvey, keepsTags: boolean): PageContent | NotCopyable {

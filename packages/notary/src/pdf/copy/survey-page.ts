@@ -6,7 +6,6 @@ import type { PDFiumDocument, PDFiumPage } from "@hyzyla/pdfium";
 import type { Box } from "../pades/page-strip.ts";
 import { call, handleOf, loadPage, readFloats, toCString, withDocument } from "../scan/pdfium.ts";
 import { isPaintedText, type Letter, listObjects, type PageObjects, readWords, toPlacedWord } from "./page-words.ts";
-import { type FirstUses, listFirstUses } from "./telling-fonts.ts";
 import type { PlacedWord } from "./text-layer.ts";
 
 export interface PageSurvey {
@@ -23,7 +22,8 @@ export interface PageSurvey {
   readonly recognizedWords: readonly PlacedWord[];
   /** Whether it has words that are neither. */
   readonly hasHiddenWords: boolean;
-  readonly firstUses: FirstUses;
+  /** Each font that the page uses, and whether it has hidden text there. */
+  readonly fonts: ReadonlyMap<number, boolean>;
 }
 
 /** Pixels for a point, on a page of up to `maxPixels`. */
@@ -31,6 +31,8 @@ const fullScale = 1.25;
 const maxPixels = 4_000_000;
 /** The least difference that a person notices, and the least between print and paper; in steps of 255. */
 const [minDifference, minContrast] = [8, 40];
+/** Painted text that a picture covers was recognized only if it lies on clear print. A photograph seldom has that contrast. */
+const minCoveringContrast = 100;
 /** Points. Smaller letters cannot be read. */
 const minLetterSize = 1.5;
 /** Text that lies in more layers than this is taken for hidden. */
@@ -70,22 +72,21 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     word.every((letter) => letter.isPainted && !hidden.has(letter) && (!asShown || isMarked(asShown, letter)));
   const { shown = [], unseen = [] } = Object.groupBy(words, (word) => (isShown(word) ? "shown" : "unseen"));
 
-  // A scan that was pasted into an empty page has wide margins.
-  const isScan = objects.pictureArea > (shown.length > 0 ? 0.5 : 0.2) * (right - left) * (top - bottom);
+  // A scan that was pasted into an empty page has wide margins. A scan that covers its own text fills most of the page.
+  const pictureShare = objects.pictureArea / ((right - left) * (top - bottom));
+  const isScan = pictureShare > (shown.length > 0 ? 0.5 : 0.2);
   const bare =
     isScan && unseen.length > 0 && (shown.length > 0 ? await renderWithout(page, box, objects.texts) : whole);
-  const isRecognized = (word: readonly Letter[]): boolean =>
-    !!bare && (unseen.length > shown.length || !word[0]?.isPainted) && liesOnPrint(bare, word);
-  const recognized = unseen.filter(isRecognized);
+  const recognized = bare ? findRecognized(unseen, bare, pictureShare > 0.5 && unseen.length > shown.length) : [];
 
   const isAllShown = strayFonts.length === 0 && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
-  const isAnyShown = shown.length > 0 || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
+  const isAnyShown = isAllShown || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
   const partly = isAnyShown ? "some" : "none";
   page.close();
 
-  // A program that recognizes text also takes some specks for words.
-  const hasHiddenWords = unseen.length - recognized.length > recognized.length / 10;
-  const hiddenWords = new Set(hasHiddenWords ? unseen : []).difference(new Set(recognized));
+  const hasHiddenWords = !areNearlyAll(recognized, unseen);
+  const hiddenWords = hasHiddenWords ? [...new Set(unseen).difference(new Set(recognized))] : [];
+  const tellingFonts = new Set([...strayFonts, ...hiddenWords.flat().map(({ font }) => font)]);
   return {
     box,
     turns,
@@ -94,7 +95,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     shownWords: shown.map(toPlacedWord),
     recognizedWords: recognized.map(toPlacedWord),
     hasHiddenWords,
-    firstUses: listFirstUses({ words, fonts, strayFonts }, hiddenWords),
+    fonts: new Map(Array.from(fonts, (font) => [font, tellingFonts.has(font)])),
   };
 }
 
@@ -204,7 +205,8 @@ async function findHiddenLetters(page: PDFiumPage, letters: readonly Letter[], w
 
   for (const letter of letters) {
     const isOffPage = !somePixel(whole, letter.cell, 0, () => true);
-    if (letter.isPainted && (isOffPage || letter.size < minLetterSize)) hidden.add(letter);
+    const isUnderBar = letter.lacksFont && somePixel(whole, letter.cell, 0.3, (at) => (whole.data[at] as number) < 128);
+    if (letter.isPainted && (isOffPage || isUnderBar || letter.size < minLetterSize)) hidden.add(letter);
   }
   return hidden;
 }
@@ -222,9 +224,20 @@ function isMarked(rendering: Rendering, { box, isTested }: Letter): boolean {
   return !isTested || hasContrast(rendering, box, 0, minDifference);
 }
 
+/** A program that recognizes text also takes some specks for words. */
+const areNearlyAll = (recognized: readonly unknown[], unseen: readonly unknown[]): boolean =>
+  unseen.length - recognized.length <= recognized.length / 10;
+
+/** @param mayBeCovered whether the scan may lie over painted text, which then must match the scan as a whole */
+function findRecognized(unseen: readonly Letter[][], scan: Rendering, mayBeCovered: boolean): Letter[][] {
+  const onPrint = unseen.filter((word) => liesOnPrint(scan, word));
+  return mayBeCovered && areNearlyAll(onPrint, unseen) ? onPrint : onPrint.filter((word) => !word[0]?.isPainted);
+}
+
 /** Recognized letters do not lie exactly on the printed ones, so a few may miss. Blank paper and a black bar fail. */
 function liesOnPrint(scan: Rendering, word: readonly Letter[]): boolean {
-  const hits = word.map(({ cell, size }) => size >= minLetterSize && hasContrast(scan, cell, 0.25, minContrast));
+  const contrast = word[0]?.isPainted ? minCoveringContrast : minContrast;
+  const hits = word.map(({ cell, size }) => size >= minLetterSize && hasContrast(scan, cell, 0.25, contrast));
   const hasGap = hits.some((_, index) => index >= 2 && !hits.slice(index - 2, index + 1).includes(true));
   return !hasGap && 2 * hits.filter(Boolean).length >= hits.length;
 }
