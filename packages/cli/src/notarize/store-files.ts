@@ -32,7 +32,7 @@ import type { NotarizeEvents } from "./notarize-files.ts";
 import { explainRefusal, type RegisteredFile } from "./register-statements.ts";
 import { newProofPathFor, planProof, proofPathFor, requestedClaimsOf, withFileSubject } from "./sign-file.ts";
 import { cancelUpload, storeInParts } from "./store-in-parts.ts";
-import { checkProofInForce, describeReplacement, type StoredFile, type StoreJob, toJournalEntry } from "./store-job.ts";
+import { checkNotRevoked, describeReplacement, type StoredFile, type StoreJob, toJournalEntry } from "./store-job.ts";
 import { affectsAllFiles, createStoreRun, maxSmallFileBytes, type StoreFilesOptions } from "./store-run.ts";
 import { storeSegments } from "./store-segments.ts";
 import { storeWhole } from "./store-whole.ts";
@@ -125,7 +125,7 @@ async function runStoreJob(job: StoreJob): Promise<FileOutcome> {
   const needsProof = proof?.statement.issuer !== connection.identity.issuer;
   const error = needsProof ? findProofPathProblem(newProofPathFor(file, out), run.writableFolders) : undefined;
   if (error !== undefined) return { status: "failed", error };
-  if (!needsProof && !options.isRecorder) await checkProofInForce(job, proof);
+  if (!needsProof && !options.isRecorder) await checkNotRevoked(job, proof);
 
   const plannedJob = { ...job, options: { ...options, ...planned } };
   const mayBeErased = revive || !isHashedFirst;

@@ -81,10 +81,11 @@ export async function checkErasure({ file, options, run }: StoreJob, digest: Uin
 }
 
 /**
- * The server accepts any statement that it already has, so it would store a file with a proof that has ended.
+ * The server accepts any statement that it already has, so it would store a file with a revoked proof. A replaced version
+ * may be stored, as its record's history, and stays replaced.
  * @throws POLICY_WITHDRAWN
  */
-export async function checkProofInForce(
+export async function checkNotRevoked(
   { connection, run }: StoreJob,
   { statement, receipts }: ProofFile,
 ): Promise<void> {
@@ -94,7 +95,7 @@ export async function checkProofInForce(
 
   const search = () => entrySourceOf(connection.notary).list({ relatesTo: entryHash, issuer: statement.issuer }, 1);
   const [ending] = await run.withRetries(() => run.askInTurn(search));
-  if (ending === undefined) return;
+  if (ending?.relation?.kind !== "revokes") return;
   const message = `This file was ${describeEnding(ending)}, so it was not stored.`;
   throw withRemedy(new AttestryError("POLICY_WITHDRAWN", message));
 }

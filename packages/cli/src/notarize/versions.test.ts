@@ -82,6 +82,16 @@ test("a revoked file is not stored with the proof that is beside it, and does no
   assert.equal((await attestryJson("notarize", small, "--store", "--revive")).values[0].wasWithdrawn, true);
 });
 
+test("a replaced version can be stored later, and stays replaced", async () => {
+  for (const name of ["history-1.txt", "history-2.txt"]) write(name);
+  await attestry("notarize", "history-1.txt");
+  await attestry("notarize", "history-2.txt", "--supersedes", "history-1.txt.proof", "--reason", reason);
+
+  const { code, values } = await attestryJson("notarize", "history-1.txt", "--store");
+  assert.deepEqual([code, typeof values[0].object], [0, "string"]);
+  assert.equal((await attestryJson("verify", "history-1.txt")).values[0].verdict, "superseded");
+});
+
 test("with a token, the refusal of a large file is the error that the caller gets", async () => {
   write("large.bin", new Uint8Array(9_000_000));
   const options = { ...signers.token, store: true, token: "unknown" };
