@@ -190,6 +190,7 @@ const places: Readonly<Record<string, DeedParts>> = {
   "white text": { content: `1 g ${secret}` },
   "transparent text": { resources: "/ExtGState<</G<</ca 0>>>>", content: `/G gs ${secret}` },
   "tiny text": { content: `BT /F1 0.01 Tf 72 600 Td (${marker}) Tj ET` },
+  "text of size zero": { content: `BT /F1 0 Tf 72 600 Td (${marker}) Tj ET` },
   "text without a width": { content: `0 Tz ${secret}` },
   "text under a black bar": { content: `${secret} 70 595 120 20 re f` },
   "text whose tops stick out of a black bar": { content: `${secret} 70 595 120 12.5 re f` },

@@ -55,6 +55,11 @@ function areaScaleOf(object: number): number {
   return Math.abs(a * d - b * c);
 }
 
+function hasNoSize(text: number): boolean {
+  const [fontSize = 0] = readFloats(1, (at) => call("FPDFTextObj_GetFontSize", text, at));
+  return Math.abs(fontSize) * Math.sqrt(areaScaleOf(text)) < 0.1;
+}
+
 /** Also those within forms. */
 export function listObjects(page: number): PageObjects {
   const texts: number[] = [];
@@ -105,7 +110,7 @@ export function readWords(page: number, texts: readonly number[]): PageWords {
   }
   call("FPDFText_ClosePage", textPage);
 
-  const strayFonts = texts.filter((object) => !styles.has(object) && areaScaleOf(object) < 1e-8).map(fontOf);
+  const strayFonts = texts.filter((object) => !styles.has(object) && hasNoSize(object)).map(fontOf);
   return { words: words.filter((word) => word.length > 0), fonts: new Set(texts.map(fontOf)), strayFonts };
 }
 

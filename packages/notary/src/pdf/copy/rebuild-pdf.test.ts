@@ -4,9 +4,7 @@ import {
   createDeed,
   createDeedWithFont,
   createJpeg2000,
-  type DeedParts,
   pictured,
-  scannedPage,
   streamOf,
   textAt,
 } from "../../../test-kit/hiding-places.ts";
@@ -24,11 +22,13 @@ const fontCases: Record<string, [firstPage: string, isFontCopied: boolean]> = {
   "in the same font": [shown("Lot") + hidden("078"), false],
   // The pages may have been moved since the font was cut.
   "whose letters are shown before it": [shown("Lot 780") + hidden("078"), false],
+  "in a font of size zero": [shown("Lot") + hidden("078").replace("12 Tf", "0 Tf"), false],
   "without a size": [`${shown("Lot")} 0 Tz ${hidden("078")}`, false],
 };
 for (const [name, [firstPage, isFontCopied]] of Object.entries(fontCases))
   test(`after a hidden word ${name}, the next page ${isFontCopied ? "stays text" : "becomes a picture"}`, async () => {
-    const { pdf, picturePages } = await rebuild(createDeedWithFont(firstPage));
+    const { pdf, picturePages, hasUnseenContent } = await rebuild(createDeedWithFont(firstPage));
+    assert.ok(hasUnseenContent);
     assert.deepEqual(picturePages, isFontCopied ? [1] : [1, 2]);
     assert.equal(Buffer.from(pdf).includes("/FontFile2"), isFontCopied);
   });
@@ -47,29 +47,29 @@ test("a JPEG 2000 scan that names its own colors is not coded anew", async () =>
   assert.deepEqual([picturePages, Buffer.from(pdf).includes("/JPXDecode")], [[], true]);
 });
 
-test("a scan that was pasted into an empty page stays searchable", async () => {
-  const scan = scannedPage(`3 Tr ${textAt(72, 500, "Recognized")}`);
-  const content = String(scan.content).replace("612 0 0 680 0 0", "306 0 0 400 50 200");
-  const pdf = createDeed({ ...scan, content, page: "/CropBox[0 0 612 690]" });
-  const [survey] = await surveyPages(pdf, 0, 1);
-  assert.deepEqual(
-    survey?.recognizedWords.map(({ text }) => text),
-    ["Recognized"],
-  );
+/** How many words are kept of a page whose four words all lie under a picture of stripes in two shades. */
+async function countRecognized(shades: string, [bottom, height]: number[], mode = ""): Promise<number | undefined> {
+  const head = "/Subtype/Image/Width 764/Height 1/BitsPerComponent 8/ColorSpace/DeviceGray";
+  const content = `${mode} ${textAt(72, 500, "Informant Roe")} q 612 0 0 ${height} 0 ${bottom} cm /P Do Q`;
+  const [survey] = await surveyPages(createDeed(pictured([streamOf(head, shades.repeat(382))], content)), 0, 1);
+  return survey?.recognizedWords.length;
+}
+const [print, palePrint, photograph] = ["\0\xff", "\x8c\xeb", "\x50\xa0"];
+const [wholePage, partOfPage] = [
+  [0, 792],
+  [450, 300],
+];
+
+test("painted text under a picture is kept only if the picture is a scan of the whole page", async () => {
+  assert.equal(await countRecognized(print, wholePage), 4);
+  assert.equal(await countRecognized(palePrint, wholePage), 4);
+  assert.equal(await countRecognized(print, partOfPage), 0);
+  assert.equal(await countRecognized(photograph, wholePage), 0);
 });
 
-const recognizedIn = async (parts: DeedParts) =>
-  (await surveyPages(createDeed(parts), 0, 1))[0]?.recognizedWords.length;
-
-test("text that a picture covers is kept only if the picture is a scan of the whole page", async () => {
-  const coveredBy = (pixels: string, placement: string) => {
-    const head = "/Subtype/Image/Width 764/Height 1/BitsPerComponent 8/ColorSpace/DeviceGray";
-    const content = `${textAt(72, 500, "Informant Roe")} q ${placement} cm /P Do Q`;
-    return pictured([streamOf(head, pixels.repeat(382))], content);
-  };
-  assert.equal(await recognizedIn(coveredBy("\0\xff", "612 0 0 792 0 0")), 4);
-  assert.equal(await recognizedIn(coveredBy("\0\xff", "612 0 0 300 0 450")), 0);
-  assert.equal(await recognizedIn(coveredBy("\x50\xa0", "612 0 0 792 0 0")), 0, "the shades of a photograph");
+test("the two invisible words are kept on a scan that was pasted into the page, and not on a photograph", async () => {
+  assert.equal(await countRecognized(print, partOfPage, "3 Tr"), 2);
+  assert.equal(await countRecognized(photograph, partOfPage, "3 Tr"), 0);
 });
 
 test("a black bar hides a name in a font that only other viewers have", async () => {

@@ -31,8 +31,7 @@ const fullScale = 1.25;
 const maxPixels = 4_000_000;
 /** The least difference that a person notices, and the least between print and paper; in steps of 255. */
 const [minDifference, minContrast] = [8, 40];
-/** Painted text that a picture covers was recognized only if it lies on clear print. A photograph seldom has that contrast. */
-const minCoveringContrast = 100;
+const darkestPaper = 180;
 /** Points. Smaller letters cannot be read. */
 const minLetterSize = 1.5;
 /** Text that lies in more layers than this is taken for hidden. */
@@ -72,19 +71,20 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     word.every((letter) => letter.isPainted && !hidden.has(letter) && (!asShown || isMarked(asShown, letter)));
   const { shown = [], unseen = [] } = Object.groupBy(words, (word) => (isShown(word) ? "shown" : "unseen"));
 
-  // A scan that was pasted into an empty page has wide margins. A scan that covers its own text fills most of the page.
+  // A scan that was pasted into an empty page has wide margins.
   const pictureShare = objects.pictureArea / ((right - left) * (top - bottom));
   const isScan = pictureShare > (shown.length > 0 ? 0.5 : 0.2);
   const bare =
     isScan && unseen.length > 0 && (shown.length > 0 ? await renderWithout(page, box, objects.texts) : whole);
-  const recognized = bare ? findRecognized(unseen, bare, pictureShare > 0.5 && unseen.length > shown.length) : [];
+  const recognized = bare ? findRecognized({ shown, unseen }, bare, pictureShare > 0.5) : [];
 
   const isAllShown = strayFonts.length === 0 && shown.length > 0 && !unseen.flat().some(({ isPainted }) => isPainted);
   const isAnyShown = isAllShown || (await showsAny(page, box, objects.texts.filter(isPaintedText)));
   const partly = isAnyShown ? "some" : "none";
   page.close();
 
-  const hasHiddenWords = !areNearlyAll(recognized, unseen);
+  // A program that recognizes text also takes some specks for words.
+  const hasHiddenWords = unseen.length - recognized.length > recognized.length / 10;
   const hiddenWords = hasHiddenWords ? [...new Set(unseen).difference(new Set(recognized))] : [];
   const tellingFonts = new Set([...strayFonts, ...hiddenWords.flat().map(({ font }) => font)]);
   return {
@@ -94,7 +94,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     shownText: isAllShown ? "all" : partly,
     shownWords: shown.map(toPlacedWord),
     recognizedWords: recognized.map(toPlacedWord),
-    hasHiddenWords,
+    hasHiddenWords: hasHiddenWords || strayFonts.length > 0,
     fonts: new Map(Array.from(fonts, (font) => [font, tellingFonts.has(font)])),
   };
 }
@@ -224,20 +224,35 @@ function isMarked(rendering: Rendering, { box, isTested }: Letter): boolean {
   return !isTested || hasContrast(rendering, box, 0, minDifference);
 }
 
-/** A program that recognizes text also takes some specks for words. */
-const areNearlyAll = (recognized: readonly unknown[], unseen: readonly unknown[]): boolean =>
-  unseen.length - recognized.length <= recognized.length / 10;
-
-/** @param mayBeCovered whether the scan may lie over painted text, which then must match the scan as a whole */
-function findRecognized(unseen: readonly Letter[][], scan: Rendering, mayBeCovered: boolean): Letter[][] {
+/**
+ * Invisible words on a scan of the whole page need no more than to lie on its print. A smaller picture, or one that covers
+ * painted words, may be a photograph that hides them. It must look like paper, and match most of the words.
+ */
+function findRecognized(
+  { shown, unseen }: Readonly<Record<"shown" | "unseen", readonly Letter[][]>>,
+  scan: Rendering,
+  fillsPage: boolean,
+): Letter[][] {
   const onPrint = unseen.filter((word) => liesOnPrint(scan, word));
-  return mayBeCovered && areNearlyAll(onPrint, unseen) ? onPrint : onPrint.filter((word) => !word[0]?.isPainted);
+  const matchesPaper = 3 * onPrint.length >= 2 * unseen.length && isMostlyPaper(scan, onPrint.flat());
+  const keepsPainted = fillsPage && matchesPaper && unseen.length > shown.length;
+  return onPrint.filter((word) => (word[0]?.isPainted ? keepsPainted : fillsPage || matchesPaper));
+}
+
+function isMostlyPaper(scan: Rendering, letters: readonly Letter[]): boolean {
+  let [paper, all] = [0, 0];
+  const count = (at: number): boolean => {
+    all++;
+    if ((scan.data[at] as number) >= darkestPaper) paper++;
+    return false;
+  };
+  for (const { cell } of letters) somePixel(scan, cell, 0, count);
+  return paper >= 0.4 * all;
 }
 
 /** Recognized letters do not lie exactly on the printed ones, so a few may miss. Blank paper and a black bar fail. */
 function liesOnPrint(scan: Rendering, word: readonly Letter[]): boolean {
-  const contrast = word[0]?.isPainted ? minCoveringContrast : minContrast;
-  const hits = word.map(({ cell, size }) => size >= minLetterSize && hasContrast(scan, cell, 0.25, contrast));
+  const hits = word.map(({ cell, size }) => size >= minLetterSize && hasContrast(scan, cell, 0.25, minContrast));
   const hasGap = hits.some((_, index) => index >= 2 && !hits.slice(index - 2, index + 1).includes(true));
   return !hasGap && 2 * hits.filter(Boolean).length >= hits.length;
 }
