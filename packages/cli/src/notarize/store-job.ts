@@ -10,7 +10,7 @@ import {
   parseProofFile,
   parseStatement,
 } from "@attestry/core";
-import type { ObjectLabel, VaultObject } from "@attestry/core/client";
+import { maxLookedUp, type ObjectLabel, type VaultObject } from "@attestry/core/client";
 import { ifValid } from "@attestry/core/internal/fallback";
 import { describeEnding, entrySourceOf } from "@attestry/core/internal/versions";
 import { defaultSubject } from "@attestry/core/signing";
@@ -93,9 +93,11 @@ export async function checkNotRevoked(
   const state = receipts[0] && (await run.fetchEntryState(receipts[0].index));
   if (state?.leafHash === encodeHex(entryHash) && !state.hasLater) return;
 
-  const search = () => entrySourceOf(connection.notary).list({ relatesTo: entryHash, issuer: statement.issuer }, 1);
-  const [ending] = await run.withRetries(() => run.askInTurn(search));
-  if (ending?.relation?.kind !== "revokes") return;
+  const search = () =>
+    entrySourceOf(connection.notary).list({ relatesTo: entryHash, issuer: statement.issuer }, maxLookedUp);
+  const endings = await run.withRetries(() => run.askInTurn(search));
+  const ending = endings.find(({ relation }) => relation?.kind === "revokes");
+  if (ending === undefined) return;
   const message = `This file was ${describeEnding(ending)}, so it was not stored.`;
   throw withRemedy(new AttestryError("POLICY_WITHDRAWN", message));
 }
