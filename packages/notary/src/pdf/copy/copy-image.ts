@@ -1,7 +1,7 @@
 /** Copies a picture without coding it anew, and with nothing but its pixels (ISO 32000-1 §8.9). */
 import { deflateSync } from "node:zlib";
 import { dictionaryOf, isReference, type PdfDictionary, type PdfReference } from "@attestry/core/internal/pdf";
-import { copyColorSpace } from "./copy-color-space.ts";
+import { type ColorSpace, copyColorSpace } from "./copy-color-space.ts";
 import { type CopyState, compressStream, copyNumbers, copyOnce, createStream, NotCopyable } from "./copy-state.ts";
 import { checkJbig2, cutGroup4, stripJpeg, stripJpeg2000 } from "./picture-codings.ts";
 import { memberOf, readContent, readStream, type SourceStream } from "./source-pdf.ts";
@@ -20,10 +20,7 @@ export function copyImage(state: CopyState, image: PdfReference): PdfDictionary 
       ...dictionaryOf({ Type: "/XObject", Subtype: "/Image" }),
       ...copyNumbers(source, image, "Width Height BitsPerComponent ImageMask Decode Interpolate"),
     ]);
-    const isStencil = entries.get("/ImageMask") === "true";
-    const sourceSpace = memberOf(source, image, "/ColorSpace");
-    const namesOwnColors = stream.filter === "/JPXDecode" && sourceSpace === undefined;
-    const space = isStencil || namesOwnColors ? undefined : copyColorSpace(state, sourceSpace);
+    const space = copyImageColors(state, image, stream);
     if (space !== undefined) entries.set("/ColorSpace", space.value);
     const pixelBits = (space?.components ?? 1) * Number(entries.get("/BitsPerComponent") ?? 1);
 
@@ -48,6 +45,13 @@ export function copyImage(state: CopyState, image: PdfReference): PdfDictionary 
     if (stream.deflated === undefined || data.length < stream.data.length) return compressStream(state, entries, data);
     return createStream(state, entries.set("/Filter", "/FlateDecode"), stream.deflated);
   });
+}
+
+/** Undefined for a stencil, and for a JPEG 2000 picture that names its colors in its own data. */
+function copyImageColors(state: CopyState, image: PdfReference, { filter }: SourceStream): ColorSpace | undefined {
+  if (memberOf(state.source, image, "/ImageMask") === "true") return undefined;
+  const space = memberOf(state.source, image, "/ColorSpace");
+  return filter === "/JPXDecode" && space === undefined ? undefined : copyColorSpace(state, space);
 }
 
 /** Adds to `parameters` what the coding needs. @param rawBytes the size of the picture, if it is not coded */

@@ -97,8 +97,8 @@ export async function rebuildPdf(file: Uint8Array, surveys: readonly PageSurvey[
 function findHarmlessFonts(surveys: readonly PageSurvey[]): CopyState["isFontHarmless"] {
   const uses = surveys.flatMap(({ fonts }) => [...fonts]);
   const listed = new Set(uses.map(([font]) => font));
-  const telling = new Set(uses.filter(([, hasHiddenText]) => hasHiddenText).map(([font]) => font));
-  return (font) => telling.size === 0 || (listed.has(font) && !telling.has(font));
+  const withHiddenText = new Set(uses.filter(([, hasHiddenText]) => hasHiddenText).map(([font]) => font));
+  return (font) => withHiddenText.size === 0 || (listed.has(font) && !withHiddenText.has(font));
 }
 
 function copyPage(state: CopyState, page: PdfPage, survey: PageSurvey, keepsTags: boolean): PageContent | NotCopyable {

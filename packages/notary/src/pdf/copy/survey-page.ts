@@ -31,6 +31,7 @@ const fullScale = 1.25;
 const maxPixels = 4_000_000;
 /** The least difference that a person notices, and the least between print and paper; in steps of 255. */
 const [minDifference, minContrast] = [8, 40];
+/** Anything darker is print or a photograph; in steps of 255. */
 const darkestPaper = 180;
 /** Points. Smaller letters cannot be read. */
 const minLetterSize = 1.5;
@@ -86,7 +87,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
   // A program that recognizes text also takes some specks for words.
   const hasHiddenWords = unseen.length - recognized.length > recognized.length / 10;
   const hiddenWords = hasHiddenWords ? [...new Set(unseen).difference(new Set(recognized))] : [];
-  const tellingFonts = new Set([...strayFonts, ...hiddenWords.flat().map(({ font }) => font)]);
+  const fontsOfHiddenText = new Set([...strayFonts, ...hiddenWords.flat().map(({ font }) => font)]);
   return {
     box,
     turns,
@@ -95,7 +96,7 @@ async function surveyPage(document: PDFiumDocument, index: number): Promise<Page
     shownWords: shown.map(toPlacedWord),
     recognizedWords: recognized.map(toPlacedWord),
     hasHiddenWords: hasHiddenWords || strayFonts.length > 0,
-    fonts: new Map(Array.from(fonts, (font) => [font, tellingFonts.has(font)])),
+    fonts: new Map(Array.from(fonts, (font) => [font, fontsOfHiddenText.has(font)])),
   };
 }
 
