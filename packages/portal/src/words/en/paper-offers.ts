@@ -5,6 +5,7 @@ export const words = {
   loading: "Loading…",
   recordedCopy: (examples: string): string => `Copy of a recorded document (${examples}, …)`,
   copyFrom: (register: string): string => `Certified copy: ${register}`,
+  inRegister: (paper: string, register: string): string => `${paper}, from the register “${register}”`,
   incomplete: "This list could not be loaded in full. Reload the page.",
   other: {
     heading: "If yours is not listed",

@@ -7,6 +7,7 @@ export const words: typeof en = {
   loading: "Cargando…",
   recordedCopy: (examples) => `Copia de un documento inscrito (${examples}, …)`,
   copyFrom: (register) => `Copia certificada: ${register}`,
+  inRegister: (paper, register) => `${paper}, del registro “${register}”`,
   incomplete: "No se pudo cargar toda la lista. Vuelva a cargar la página.",
   other: {
     heading: "Si su documento no está en la lista",

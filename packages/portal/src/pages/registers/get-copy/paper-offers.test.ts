@@ -5,7 +5,7 @@ import { parseProfile } from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { loadTemplates } from "../../../../../registers/src/store/state/templates.ts";
 import { words } from "../../../words/en/paper-offers.ts";
-import { findAskedProfiles, paperOfferOf } from "./paper-offers.ts";
+import { findAskedProfiles, listPaperOffers, paperOfferOf } from "./paper-offers.ts";
 import { listPaperFees, wayToPaperOf } from "./way-to-paper.ts";
 
 const templates = Array.from(loadTemplates().values(), ({ rules, profile }) => ({
@@ -29,6 +29,19 @@ test("each register's paper is named from its profile, and its rules give the wa
     licenses: "License: download",
     marriages: "Marriage Certificate: order",
   });
+});
+
+test("two registers with the same paper get links that tell them apart", () => {
+  const instruments = profiles.find(({ register }) => register === "instruments") ?? assert.fail();
+  const others = [
+    { ...instruments, register: "old-books" },
+    { ...instruments, register: "east", title: { en: "East district" } },
+  ];
+  const copy = "Copy of a recorded document (deed, mortgage, …), from the register";
+  assert.deepEqual(
+    listPaperOffers(words, [births.profile, instruments, ...others], "en").map(({ label }) => label),
+    ["Birth Certificate", `${copy} “instruments”`, `${copy} “old-books”`, `${copy} “East district”`],
+  );
 });
 
 test("nothing can be ordered online where nobody could approve it", () => {

@@ -26,6 +26,21 @@ export function paperOfferOf(words: typeof en, profile: Profile, language: strin
   return { href, label };
 }
 
+/** Registers that issue the same kind of paper are told apart by their titles, or else by their names. */
+export function listPaperOffers(words: typeof en, profiles: readonly Profile[], language: string): PaperOffer[] {
+  const offers = profiles.map((profile) => ({
+    ...paperOfferOf(words, profile, language),
+    title: localize(profile.title, language),
+    register: profile.register,
+  }));
+  return offers.map(({ href, label, title, register }) => {
+    const twins = offers.filter((other) => other.label === label && other.href !== href);
+    if (twins.length === 0) return { href, label };
+    const isTitleUnique = title !== undefined && twins.every((twin) => twin.title !== title);
+    return { href, label: words.inRegister(label, isTitleUnique ? title : register) };
+  });
+}
+
 /** Without accents and plural endings. Words of up to three letters, such as "of" and "del", are left out. */
 function stemsOf(text: string): string[] {
   const words =

@@ -4,7 +4,7 @@ import { loadProfiles } from "../../../profiles.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
 import type { words as en } from "../../../words/en/paper-offers.ts";
-import { findAskedProfiles, type PaperOffer, paperOfferOf } from "./paper-offers.ts";
+import { findAskedProfiles, listPaperOffers, type PaperOffer } from "./paper-offers.ts";
 
 /** Undefined while they are loading. @param searchText keeps only the papers that it asks for */
 export function usePaperOffers(words: typeof en, searchText?: string): PaperOffer[] | undefined {
@@ -15,5 +15,5 @@ export function usePaperOffers(words: typeof en, searchText?: string): PaperOffe
     String(needsProfiles),
   );
   const asked = profiles && (searchText === undefined ? profiles : findAskedProfiles(profiles, searchText));
-  return asked?.map((profile) => paperOfferOf(words, profile, language));
+  return asked && listPaperOffers(words, asked, language);
 }
