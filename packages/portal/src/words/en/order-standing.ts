@@ -48,8 +48,9 @@ export const words = {
   otherFiles: "This does not replace the state’s or the FBI’s (NCIC) file of protection orders. Check those too.",
   copy: {
     issue: "Issue a certified copy",
-    issueOf: (day: string): string => `Issue a certified copy of the document of ${day}`,
+    issueOriginal: (day: string): string => `Issue a certified copy of the original order of ${day}`,
     issueOfStep: (step: string, day: string): string => `Issue a certified copy of “${step}” of ${day}`,
+    oneOf: (label: string, position: number, count: number): string => `${label} (document ${position} of ${count})`,
     busy: "The certified copy is being created…",
     save: "Save the certified copy (PDF)",
     missing: "The agency has not stored this document. Apply for “Add the judge’s signed order” first.",

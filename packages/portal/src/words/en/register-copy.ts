@@ -21,6 +21,10 @@ export const words = {
     heading: (agency: string): string => `Ask ${agency}`,
     text: "These records are not public, so this page can neither confirm nor deny the copy.",
   },
+  incomplete: {
+    heading: "This link is incomplete",
+    text: "Its end is missing, so this page can neither confirm nor deny the document. Scan the QR code on the copy again, or ask the agency.",
+  },
   compare: "Compare with your document",
   comparePages: "To be sure, compare each page with the agency’s own copy.",
   openRecord: "Open the record, with releases and other related documents",

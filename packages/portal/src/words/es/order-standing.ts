@@ -53,7 +53,8 @@ export const words: typeof en = {
     "Esto no sustituye el archivo de órdenes de protección del estado ni el del FBI (NCIC). Consúltelos también.",
   copy: {
     issue: "Expedir una copia certificada",
-    issueOf: (day) => `Expedir una copia certificada del documento del ${day}`,
+    issueOriginal: (day) => `Expedir una copia certificada de la orden original del ${day}`,
+    oneOf: (label, position, count) => `${label} (documento ${position} de ${count})`,
     issueOfStep: (step: string, day: string): string => `Expedir una copia certificada de “${step}” del ${day}`,
     busy: "Se está preparando la copia certificada…",
     save: "Guardar la copia certificada (PDF)",

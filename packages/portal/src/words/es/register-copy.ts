@@ -22,6 +22,10 @@ export const words: typeof en = {
     heading: (agency) => `Consulte a ${agency}`,
     text: "Estos documentos no son públicos, así que esta página no puede confirmar ni negar la copia.",
   },
+  incomplete: {
+    heading: "Este enlace está incompleto",
+    text: "Le falta el final, así que esta página no puede confirmar ni negar el documento. Escanee de nuevo el código QR de la copia, o consulte a la agencia.",
+  },
   compare: "Compare con su documento",
   comparePages: "Para mayor seguridad, compare cada página con la copia de la agencia.",
   openRecord: "Abrir la inscripción, con sus cancelaciones y otros documentos relacionados",

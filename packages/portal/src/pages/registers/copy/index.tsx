@@ -59,15 +59,18 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
   const copy = { register, record: number, issuedAt: issued === null ? undefined : Number(issued) };
   const version = route.query.get("version") ?? "";
   const { value, problem, times, isOld } = useCurrentAnswer(
-    () =>
+    async () =>
       Promise.all([
-        loadCounterContext(register, undefined),
+        // First, so that no other error hides that this register has no such copies.
+        await loadCounterContext(register, undefined),
         registers.record(register, number).catch(fallbackIf(isUnknown, undefined)),
         requestVerification({ notary: location.origin, trust: loadTrustInput(), copy }),
       ]),
     `${route.path} ${issued} ${version}`,
     ([context, record, result]) => (findCodeProblem(context, record, version, result) ? unknownCodeFinding : result),
   );
+  if (problem?.data["fault"] === "no_counter") return <IncompleteLink words={words} />;
+
   const [context, record, result] = value ?? [];
   const problemOfCode = context && result && findCodeProblem(context, record, version, result);
   const agencyName = agency?.name ?? words.thisOffice;
@@ -102,6 +105,19 @@ function InstrumentAnswer({ words, route }: PageProps<Words>): VNode {
       {context && record && problemOfCode !== "unknown" && (
         <Comparison words={words} context={context} record={record} />
       )}
+      <AgencyContact />
+    </div>
+  );
+}
+
+/** Without a recording desk, only a court issues copies, and their links end with a code. */
+function IncompleteLink({ words }: { readonly words: Words }): VNode {
+  return (
+    <div class="registers answer">
+      <h1>{words.title}</h1>
+      <Notice tone="open" heading={words.incomplete.heading}>
+        <p>{words.incomplete.text}</p>
+      </Notice>
       <AgencyContact />
     </div>
   );

@@ -59,11 +59,17 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
   const hasTerms = ({ name }: { readonly name: string }): boolean => statesTerms(rules, rules.steps[name]);
   const hasOrderDocument = [...stepByHash.values()].some(hasTerms);
   const canFile = rules.steps["file-order"]?.from.includes(record.expiredFrom ?? record.state) === true;
-  function labelOf(step: (typeof steps)[number]): string {
+  function labelOf(hash: string, step: RegisterStep): string {
+    const hashes = [...stepByHash.keys()].filter((other) => stepByHash.get(other) === step);
+    const label = labelOfStep(step);
+    return hashes.length === 1 ? label : words.oneOf(label, hashes.indexOf(hash) + 1, hashes.length);
+  }
+  function labelOfStep(step: RegisterStep): string {
+    if (hasTerms(step) && [...stepByHash.values()].filter(hasTerms).length === 1) return words.issue;
+
     const day = formatIsoDate(step.registeredAt, language) ?? step.registeredAt;
-    if (!hasTerms(step))
-      return words.issueOfStep(profileLabelOf(profileOf(register), "steps", step.name, language), day);
-    return [...stepByHash.values()].filter(hasTerms).length === 1 ? words.issue : words.issueOf(day);
+    if (step === steps[0]) return words.issueOriginal(day);
+    return words.issueOfStep(profileLabelOf(profileOf(register), "steps", step.name, language), day);
   }
   const issue = (hash: string): Promise<boolean> =>
     run(async () => {
@@ -94,7 +100,7 @@ export function OrderCopyButtons({ record, rules, session }: OrderCopyButtonsPro
       {paper.choice}
       <div class="buttons">
         {[...stepByHash].reverse().map(([hash, step]) => (
-          <Button key={hash} label={labelOf(step)} disabled={busy} onClick={() => issue(hash)} />
+          <Button key={hash} label={labelOf(hash, step)} disabled={busy} onClick={() => issue(hash)} />
         ))}
         {objectUrl !== undefined && (
           <a class="usa-button" href={objectUrl} download={`${name}.pdf`}>

@@ -115,6 +115,13 @@ test("protective orders, from their entry to their expiry or expungement", async
   await scan(first.copy, `In force until ${inWords(firstLastDay)}`, `Served on ${inWords(dayAfter(0))}.`);
   await take("PO-1", "Extend", { "last-day": secondLastDay }, clerk, judge);
   await scan(first.copy, `In force until ${inWords(secondLastDay)}`, "Extended on", caption.respondent);
+  await desk.open(clerk, `/registers/${register}/records/PO-1`);
+  for (const name of [/certified copy of the original order of/, /certified copy of “Extend” of/])
+    await page.getByRole("button", { name }).waitFor();
+  await screenshot(page, "order-extended");
+  await phone.goto(site + codeAddressOf(first.copy).pathname);
+  await phone.getByRole("heading", { name: "This link is incomplete" }).waitFor();
+  await screenshot(phone, "order-incomplete-link");
   await checkFiles(first, new RegExp(`in force until the end of ${inWords(secondLastDay)}.*Served on.*Extended on`));
 
   const second = await enter("PO-2", secondLastDay);
