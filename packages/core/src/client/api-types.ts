@@ -889,7 +889,7 @@ export interface ExtractStatus {
   readonly behind?: string;
 }
 
-/** An instrument's right price and exemptions. The table of fees is that of its day of recording */
+/** An instrument's right price and exemptions. The table of fees is the one that applied at its recording */
 export interface FeeCorrection {
   /** The version of the record that the clerk has looked at */
   readonly version: number;
@@ -1379,7 +1379,7 @@ export interface ImportCancellation {
   readonly after?: string;
 }
 
-/** A correction of an instrument's index */
+/** A correction of an instrument's index. A price or exemptions, if given, replace the earlier ones */
 export interface IndexCorrection {
   /** The version of the record that is wrong */
   readonly version: number;
@@ -1402,6 +1402,13 @@ export interface IndexCorrection {
   readonly refersMustMatch?: boolean;
   /** Names and values that may be public, although they are like protected ones */
   readonly publicNames?: readonly string[];
+  /** What a tax is charged on, in the currency's smallest unit */
+  readonly price?: number;
+  /** By their names in the table of fees */
+  readonly exemptions?: readonly {
+    readonly name: string;
+    readonly reason: string;
+  }[];
 }
 
 /** A name or a parcel under which an instrument is indexed */
@@ -1427,6 +1434,13 @@ export interface InstrumentVersion {
   readonly scan?: string;
   readonly pages?: readonly KeptPage[];
   readonly bill?: CounterBill;
+}
+
+/** The scans and bills that an instrument has had */
+export interface InstrumentVersions {
+  /** The profile's `fees` at the recording. Absent if the instrument's fee cannot be corrected */
+  readonly fees?: Readonly<Record<string, unknown>>;
+  readonly versions: readonly InstrumentVersion[];
 }
 
 /** A page of a scan that is recorded */

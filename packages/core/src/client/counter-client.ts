@@ -6,7 +6,7 @@ import type {
   FeeCorrection,
   ImageRelease,
   IndexCorrection,
-  InstrumentVersion,
+  InstrumentVersions,
   NewInstrument,
   NewRejection,
   RegisterProfile,
@@ -44,7 +44,7 @@ export interface CounterClient {
   /** Replaces the price and the exemptions. Sending it again is safe. @throws CONFLICT_EXISTS as `correct` */
   correctFee(number: string, correction: FeeCorrection): Promise<void>;
   /** The scans and bills that an instrument has had, the oldest first. */
-  versions(number: string): Promise<{ readonly versions: readonly InstrumentVersion[] }>;
+  versions(number: string): Promise<InstrumentVersions>;
   /** The instruments that still show one of these names. Pass those of the same person to `shield`, as `others`. */
   findUnshielded(names: readonly string[]): Promise<UnshieldedInstruments>;
   /** A newly protected name withholds the image. Sending it again is safe. */

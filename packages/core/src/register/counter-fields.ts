@@ -1,5 +1,5 @@
 /** What a register's counter expects of its rules and profile (docs/format/register.md). */
-import { type Bill, calculateFees, type FeeQuery, recalculateTaxes } from "./profile/calculate-fees.ts";
+import { type Bill, calculateFees, type FeeQuery, listApplicableFees } from "./profile/calculate-fees.ts";
 import { kindFields } from "./profile/document-access.ts";
 import { resolveChoices } from "./profile/profile-labels.ts";
 import type { FeeSchedule, Profile } from "./profile/register-profile.ts";
@@ -15,7 +15,7 @@ export const voidLinkKind = "voided-by";
 /** The step that replaces an instrument's scan. */
 export const rescanStepName = "rescan";
 
-/** The step that corrects an instrument's price or exemptions, and so its fees. */
+/** The step that corrects an instrument's fees: with a new price or exemption, or after another correction. */
 export const feeCorrectionStepName = "correct-fee";
 
 /** The kind of line in the index that names a parcel. */
@@ -63,7 +63,7 @@ export function findVoidingOrder(links: readonly RecordLink[], wrongValue: strin
   return links.findLast(({ kind, record = "" }) => kind === voidLinkKind && !wrongNumbers.includes(record))?.record;
 }
 
-interface PresentedInstrument extends Pick<FeeQuery, "day" | "price" | "exemptions"> {
+export interface PresentedInstrument extends Pick<FeeQuery, "day" | "price" | "exemptions"> {
   readonly pages: number;
   readonly lines: readonly { readonly role: string; readonly name?: string | undefined }[];
   readonly fieldValues: Readonly<Record<string, string>>;
@@ -91,7 +91,28 @@ export function billFor(profile: Profile, instrument: PresentedInstrument): Bill
   return calculateFees(profile.fees as FeeSchedule, toFeeQuery(profile, instrument));
 }
 
-/** A recorded instrument's bill with another price or other exemptions. @throws as `calculateFees` */
-export function correctedBillFor(profile: Profile, instrument: PresentedInstrument, charged: Bill): Bill {
-  return recalculateTaxes(profile.fees as FeeSchedule, toFeeQuery(profile, instrument), charged);
+/** As `billFor`, without the exemptions that waive none of the fees. Undefined if a tax needs a price that is missing. */
+export function findBillFor(profile: Profile, instrument: PresentedInstrument): Bill | undefined {
+  const items = listApplicableFees(profile.fees as FeeSchedule, toFeeQuery(profile, instrument));
+  const { price, exemptions: claims = [] } = instrument;
+  const exemptions = claims.filter(({ name }) => items.some(({ waivedBy }) => waivedBy?.includes(name)));
+  const needsPrice = items.some(
+    ({ rate, waivedBy }) => rate && !exemptions.some(({ name }) => waivedBy?.includes(name)),
+  );
+  return needsPrice && price === undefined ? undefined : billFor(profile, { ...instrument, exemptions });
+}
+
+/** What the fees of a recorded instrument depend on, besides its price and exemptions. */
+export function toPresentedInstrument(
+  lines: PresentedInstrument["lines"],
+  links: readonly RecordLink[],
+  values: Readonly<Record<string, string | undefined>>,
+): PresentedInstrument {
+  return {
+    day: values["recorded"]?.slice(0, 10) ?? "",
+    pages: Number(values["pages"] ?? 0),
+    lines,
+    refers: referencesOf(links, values["counter-wrong"]),
+    fieldValues: Object.fromEntries(Object.entries(values).map(([field, value = ""]) => [field, value])),
+  };
 }

@@ -19,20 +19,22 @@ export {
 } from "./correction-steps.ts";
 export {
   billFor,
-  correctedBillFor,
   counterDataFields,
   counterFields,
   feeCorrectionStepName,
+  findBillFor,
   findVoidingOrder,
   hasCounter,
   isIndexName,
   isTypedField,
+  type PresentedInstrument,
   parcelRole,
   parseWrongReferences,
   referenceLinkKind,
   referencesOf,
   rescanStepName,
   stampSpecimenKind,
+  toPresentedInstrument,
   voidLinkKind,
 } from "./counter-fields.ts";
 export {

@@ -17,6 +17,7 @@ import { requireRecord, type WriteLock } from "../store/state/register-context.t
 import { checkRelated, readKnownLines } from "./check-related.ts";
 import { readIndexedNames, registerCounterStep, type StepHeader } from "./counter-steps.ts";
 import { type CounterContext, checkIndexInput, checkReferences, counterRefusalError } from "./record-instrument.ts";
+import { checkBillable, settleFee } from "./settle-fee.ts";
 
 /** Runs `apply` on the record under the write lock, with the header for its next step. @throws NOT_FOUND */
 export async function changeRecord(
@@ -47,7 +48,10 @@ export function checkCorrection({ context, register }: CounterContext, stepName:
   if (tidyText(note) === "") throw counterRefusalError("A correction needs a reason.", "reason");
 }
 
-/** The wrong lines end, and stay in the history and in the search. @throws CONFLICT_EXISTS if the record has changed */
+/**
+ * The wrong lines end, and stay in the history and in the search. The fee follows the corrected index.
+ * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed
+ */
 export async function correctIndex(
   counter: CounterContext,
   number: string,
@@ -84,6 +88,7 @@ export async function correctIndex(
     const unlinkedNumber = wrongReferenceNumbers.find((referencedNumber) => !isLinked(referencedNumber));
     if (unlinkedNumber !== undefined)
       throw counterRefusalError(`${number} does not refer to ${unlinkedNumber}.`, "not_referred");
+    await checkBillable(tx, record, correction);
     const storedValues = await readFieldValues(tx, record);
     const previousWrongNumbers = parseWrongReferences(storedValues["counter-wrong"]);
     const wrongNumbers = [...new Set([...previousWrongNumbers, ...wrongReferenceNumbers])].filter(
@@ -117,5 +122,6 @@ export async function correctIndex(
       alertedNames: showsNames ? await readIndexedNames(tx, record) : [],
       fieldValues: { ...values, ...wrongField, note },
     });
+    await settleFee(tx, counter, number, correction);
   });
 }

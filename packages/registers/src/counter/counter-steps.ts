@@ -8,7 +8,7 @@
  * - `correct-index`: `note`, the corrected fields, and `counter-wrong`. It also ends and adds entries for indexed names,
  *   and links the order that makes an instrument void.
  * - `rescan`: `note`, `pages`, `copy`, `counter-scan`, `counter-pages` and `counter-hidden`.
- * - `correct-fee`: `note`, `fee`, `counter-bill` and `counter-basis`.
+ * - `correct-fee`: `note`, `fee` and `counter-bill`; also `counter-basis`, if a clerk has entered a price or exemption.
  * - `shield`: `copy`, `counter-hidden` and `protected`. What is protected is then erased where it was public.
  */
 

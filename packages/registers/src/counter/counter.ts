@@ -9,7 +9,7 @@ import type {
   FeeCorrection,
   ImageRelease,
   IndexCorrection,
-  InstrumentVersion,
+  InstrumentVersions,
   LaterInstrument,
   NewInstrument,
   NewRejection,
@@ -39,6 +39,7 @@ import { correctIndex } from "./change-instrument.ts";
 import { correctFee } from "./correct-fee.ts";
 import { readRecordedValues } from "./counter-steps.ts";
 import { findUnshielded } from "./find-unshielded.ts";
+import { readBilling } from "./instrument-billing.ts";
 import { findScanOwner } from "./instrument-numbers.ts";
 import { readInstrumentVersions } from "./instrument-versions.ts";
 import { createPdfWorker } from "./pdf-worker.ts";
@@ -81,8 +82,8 @@ export interface Counter {
   correctIndex(request: CounterRequest, number: string, correction: IndexCorrection): Promise<void>;
   rescan(request: CounterRequest, number: string, rescan: Rescan): Promise<void>;
   correctFee(request: CounterRequest, number: string, correction: FeeCorrection): Promise<void>;
-  /** The scans and bills that an instrument has had, the oldest first. */
-  listVersions(request: CounterRequest, number: string): Promise<InstrumentVersion[]>;
+  /** The scans and bills that an instrument has had, the oldest first, and the fees by which it is corrected. */
+  listVersions(request: CounterRequest, number: string): Promise<InstrumentVersions>;
   /** The instruments that still show one of these names. */
   findUnshielded(request: CounterRequest, names: readonly string[]): Promise<UnshieldedInstruments>;
   shieldNames(request: CounterRequest, number: string, shielding: Shielding): Promise<void>;
@@ -257,7 +258,9 @@ export function createCounter(
     listVersions: (request, number) =>
       asStaff(request, async ({ register }) => {
         const record = await requireRecord(context, register, number);
-        return readInstrumentVersions(context, record);
+        const billing = await readBilling(context, record);
+        const versions = await readInstrumentVersions(context, record);
+        return { versions, ...(billing && { fees: { ...billing.profile.fees } }) };
       }),
     findUnshielded: (request, names) => asStaff(request, (counter) => findUnshielded(counter, names)),
     shieldNames: (request, number, shielding) => asStaff(request, (counter) => shieldNames(counter, number, shielding)),

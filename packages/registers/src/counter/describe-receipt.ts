@@ -55,7 +55,7 @@ const receiptMessages = {
 } as const;
 
 /**
- * @param versions after a correction of the price, the receipt has the last bill, and its difference from the one before
+ * @param versions after a correction of the fee, the receipt has the last bill, and its difference from the one before
  * @throws NOT_FOUND for a record that did not come over the counter
  */
 export function describeReceipt(

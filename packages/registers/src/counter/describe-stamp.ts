@@ -28,11 +28,35 @@ function stampTimeStyleOf(input: PaperInput): ReturnType<typeof timeStyleOf> {
   return timeStyleOf({ ...input, language: officeLanguage });
 }
 
-/** A line for the stamp if the pages are not those that were first recorded. */
-export function describeRescan(input: PaperInput, versions: readonly InstrumentVersion[]): string[] {
-  const last = versions.slice(1).findLast(({ scan }) => scan !== undefined);
-  if (last === undefined) return [];
-  return [`Scanned again ${formatDay(Date.parse(last.registeredAt) / 1000, stampTimeStyleOf(input))}`];
+/** A line for the stamp if its pages are not those that were first recorded, and one if its fee is not. */
+export function describeCorrections(input: PaperInput, versions: readonly InstrumentVersion[]): string[] {
+  const describe = (text: string, version: InstrumentVersion | undefined): string[] =>
+    version ? [`${text} ${formatDay(Date.parse(version.registeredAt) / 1000, stampTimeStyleOf(input))}`] : [];
+  const lastRescan = versions.slice(1).findLast(({ scan }) => scan !== undefined);
+  return [...describe("Scanned again", lastRescan), ...describe("Fee corrected", findCorrectedBill(versions))];
+}
+
+/** The last bill, unless it comes to the same total as the first. */
+function findCorrectedBill(versions: readonly InstrumentVersion[]): InstrumentVersion | undefined {
+  const bills = versions.filter(({ bill }) => bill !== undefined);
+  return bills[0]?.bill?.total === bills.at(-1)?.bill?.total ? undefined : bills.at(-1);
+}
+
+/**
+ * What a stamp and a receipt show: the values that the customer was handed, with the pages of today's scan. After a
+ * correction of the fee, they show that fee, and the kind that it is for.
+ */
+export function stampedValuesOf(
+  recorded: PaperInput["fieldValues"],
+  current: PaperInput["fieldValues"],
+  versions: readonly InstrumentVersion[],
+): PaperInput["fieldValues"] {
+  const values = { ...recorded, pages: current["pages"] };
+  const bill = findCorrectedBill(versions)?.bill;
+  if (bill === undefined) return values;
+
+  const mark = tryParseJson(recorded["counter-bill"], markSchema);
+  return { ...values, kind: current["kind"], "counter-bill": JSON.stringify({ ...bill, ...mark }) };
 }
 
 const paidEarlierSchema = v.object({ paidEarlier: v.number() });

@@ -80,6 +80,36 @@ test("fees", async (t) => {
     assert.match(formatDayBookTable(dayBook), /fee,Tax,,,,2450\.00,USD,.*fee,Tax,,,,0\.00,USD,Gift: To a daughter/s);
     assert.doesNotMatch(JSON.stringify(await registers.readDayBook(register, {}, anonymousViewer)), /"bill"|daughter/);
   });
+
+  await t.test(
+    "a later correction keeps the fees and exemptions of the recording, and counts on its own day",
+    async () => {
+      const perName = { label: "Names", for: ["record"], amount: 300, per: "name", after: 1 };
+      const later = [{ ...fees.later[0], items: [recording, tax, perName] }];
+      const changeFees = (version: number, changed: object) =>
+        registers.changeCounterTerms(register, { version, fees: { ...changed }, access: {} }, administrator);
+      await changeFees(1, { ...fees, later });
+      const { number } = await send(await takeScan(), { exemptions: [{ name: "gift", reason: "To a son" }] });
+
+      skippedMs += 2 * 86_400_000;
+      await changeFees(2, { currency: "USD", items: [{ ...perName, amount: 9900 }] });
+      await counter.correctIndex(clerk, number, {
+        version: 1,
+        note: "Left out",
+        lines: [{ role: "grantee", name: "OAK, AL" }],
+      });
+
+      const billsOn = async (day: string) =>
+        (await registers.readDayBook(register, { from: day, to: day }, registrarViewer)).lines.flatMap(
+          ({ record, bill, previousBill }) => (record === number && bill ? [[previousBill?.total, bill.total]] : []),
+        );
+      assert.deepEqual(
+        [await billsOn("2027-01-01"), await billsOn("2027-01-03")],
+        [[[undefined, 1000]], [[1000, 1300]]],
+      );
+      assert.match((await fieldsOf(number))["counter-bill"] ?? "", /To a son/);
+    },
+  );
 });
 
 test("the recorder changes the tables, and a clerk does not", async (t) => {

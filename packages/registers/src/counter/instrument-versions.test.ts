@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
-import type { NewInstrument, Rescan } from "@attestry/core/client";
+import type { IndexCorrection, NewInstrument, Rescan } from "@attestry/core/client";
 import { formatDayBookTable } from "@attestry/core/internal/day-book";
 import { recordSubject } from "@attestry/core/register";
 import { localPrincipal } from "../../../notary/src/access/roles.ts";
@@ -11,6 +11,7 @@ import { noPdfText, paper, secretArea, textOf } from "../../test-kit/counter.ts"
 import { clerk, openCounter } from "../../test-kit/open-counter.ts";
 import { anonymousViewer, registrarViewer } from "../records/audience/viewer.ts";
 import { scanSubjectOf } from "../records/scan-hashes.ts";
+import type { PaperKind } from "./render-paper.ts";
 
 const { register } = clerk;
 const visitor = { register, viewer: anonymousViewer, accountName: undefined };
@@ -43,6 +44,10 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
   }
   const rescan = async (number: string, title: string, more: Partial<Rescan> = {}) =>
     counter.rescan(clerk, number, { version: 1, note: "Folded page", scan: await upload(title), ...more });
+  const listCharges = async (number: string) =>
+    (await registers.readDayBook(register, {}, registrarViewer)).lines.flatMap(({ record, bill, previousBill }) =>
+      record === number ? (bill?.total ?? 0) - (previousBill?.total ?? 0) : [],
+    );
   const findSteps = async (title: string, viewer = anonymousViewer) =>
     (await registers.findStepsByDocument(encodeHex(sha256(await paper(title))), async () => viewer)).steps;
 
@@ -56,7 +61,7 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
     const text = textOf(await counter.renderPaper(visitor, number, "certified", "en"));
     assert.match(text, /Flat/);
     assert.match(text, /Scanned again/);
-    const scans = (await counter.listVersions(clerk, number)).map(({ scan }) => scan);
+    const scans = (await counter.listVersions(clerk, number)).versions.map(({ scan }) => scan);
     assert.deepEqual(scans, [await upload("Folded"), await upload("Flat")]);
     await assert.rejects(counter.listVersions(visitor, number), { code: "POLICY_FORBIDDEN" });
     assert.equal((await findSteps("Folded"))[0]?.ended?.reason, "replaced");
@@ -97,7 +102,35 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
     const number = await record("", { scan: await upload("Long", 3), pages: [{ page: 3, turns: 1 }] });
     await rescan(number, "", { scan: await upload("Short", 2) });
     assert.match(textOf(await counter.renderPaper(clerk, number, "stamped", "en")), /Short, continued/);
-    assert.equal((await fieldsOf(number))["fee"], "10.00 USD");
+    assert.equal((await fieldsOf(number))["fee"], "18.50 USD");
+  });
+
+  await t.test("the right PDF gets the right fee, on the receipt, on the stamp and in the day book", async () => {
+    const number = await record("", { scan: await upload("The wrong PDF", 4) });
+    for (const _ of ["once", "repeated"]) await rescan(number, "The right PDF");
+
+    const print = async (kind: PaperKind) => textOf(await counter.renderPaper(clerk, number, kind, "en"));
+    assert.match(await print("receipt"), /Pages +1\n.*Total +\$10\.00.*To be refunded +\$25\.50/s);
+    for (const kind of ["stamped", "certified"] as const)
+      assert.match(await print(kind), /Pages: 1 · Fee: \$10\.00.*Fee corrected/s);
+    assert.deepEqual(await listCharges(number), [3550, 0, -2550]);
+  });
+
+  await t.test("the fee follows the names and the kind, and a kind that is taxed needs a price", async () => {
+    const number = await record("Indexed");
+    const correct = async (correction: Partial<IndexCorrection>) => {
+      const { version } = await registers.getRecord(register, number, registrarViewer);
+      await counter.correctIndex(clerk, number, { version, note: "Misread", ...correction });
+    };
+    await correct({ lines: ["A", "B", "C", "D"].map((name) => ({ role: "grantee", name })) });
+    await correct({ values: { book: "7" } });
+    await assert.rejects(correct({ values: { kind: "deed" } }), hasFault("needs_price"));
+    await correct({ values: { kind: "deed" }, price: 100_000 });
+    assert.match(textOf(await counter.renderPaper(clerk, number, "stamped", "en")), /Deed · Pages: 1 · Fee: \$12\.00/);
+    await correct({ values: { kind: "lien" } });
+    await correct({ values: { kind: "deed" } });
+    await correct({ values: { kind: "military-discharge" } });
+    assert.deepEqual((await listCharges(number)).filter(Boolean), [1000, 100, 100, -100, 100, -1200]);
   });
 
   await t.test("what was hidden stays hidden, on the new scan and on the old one", async () => {

@@ -18,11 +18,19 @@ export const parseKeptPages = (json: string, number: string): KeptPage[] =>
 export const allPagesOf = (pageCount: number): KeptPage[] =>
   Array.from({ length: pageCount }, (_, index) => ({ page: index + 1, turns: 0 }));
 
-/** The oldest first, without canceled ones. They are for those who may see whole records. */
+/**
+ * The oldest first. A canceled scan is left out, but every bill is listed, since money has changed hands for it.
+ * They are for those who may see whole records.
+ */
 export async function readInstrumentVersions(context: ReadContext, record: RecordState): Promise<InstrumentVersion[]> {
+  const history = await context.reader.readSteps(record.register, record.number);
+  const standingSteps = new Map(correctHistory(history).map((step) => [step.number, step]));
   const versions: InstrumentVersion[] = [];
-  for (const step of correctHistory(await context.reader.readSteps(record.register, record.number))) {
-    const fields = fieldsSetBy([step]);
+  for (const step of history) {
+    const standing = standingSteps.get(step.number);
+    const fields = standing
+      ? fieldsSetBy([standing])
+      : fieldsSetBy([step]).filter(({ name }) => name === "counter-bill");
     if (!fields.some(({ name }) => name === "counter-scan" || name === "counter-bill")) continue;
     const values = await readFieldValues(context, record, fields);
     const { clerk, note, "counter-scan": scan, "counter-pages": keptPages, "counter-bill": bill } = values;

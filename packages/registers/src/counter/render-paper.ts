@@ -18,7 +18,13 @@ import { findCopySources } from "./copy-sources.ts";
 import { toLocalTimeText } from "./counter-steps.ts";
 import { describeCopy } from "./describe-copy.ts";
 import { describeReceipt, type IndexLine } from "./describe-receipt.ts";
-import { describeRescan, describeStamp, stampedFeeOf, stampFormatMark } from "./describe-stamp.ts";
+import {
+  describeCorrections,
+  describeStamp,
+  stampedFeeOf,
+  stampedValuesOf,
+  stampFormatMark,
+} from "./describe-stamp.ts";
 import { parseKeptPages } from "./instrument-versions.ts";
 import { type PaperInput, portalLinkOf } from "./paper-input.ts";
 import type { PdfWorker } from "./pdf-worker.ts";
@@ -39,7 +45,7 @@ export type PaperRequest = CounterContext &
     readonly pdfWorker: PdfWorker;
     /** The record's. */
     readonly version: number;
-    /** A stamp and a receipt show these, and so match what the customer was handed. */
+    /** The values before any correction. */
     readonly recordedValues: PaperInput["fieldValues"];
     /** The scans and bills that it has had. */
     readonly versions: readonly InstrumentVersion[];
@@ -52,11 +58,14 @@ export type PaperRequest = CounterContext &
 /** @throws NOT_FOUND if the record has no such paper, POLICY_FORBIDDEN for a public copy that is withheld */
 export async function renderPaper(request: PaperRequest, kind: PaperKind): Promise<Uint8Array> {
   const { context, rules, notary, pdfWorker, number, version } = request;
-  const asRecorded = { ...request, fieldValues: request.recordedValues };
+  const asStamped = {
+    ...request,
+    fieldValues: stampedValuesOf(request.recordedValues, request.fieldValues, request.versions),
+  };
   if (kind === "receipt") {
     const parties = await request.listPublicParties();
     const describe = (language: CertificateLanguage) =>
-      describeReceipt({ ...asRecorded, language }, request.versions, parties);
+      describeReceipt({ ...asStamped, language }, request.versions, parties);
     return pdfWorker.run("paper", withTranslation(request.language, describe));
   }
   const recordedScan = await loadRecordedScan(request, kind);
@@ -68,7 +77,7 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
     receivedScan: { ...receivedScan, ...(shown && { pdf: shown.pdf }) },
   });
   const marks = [
-    ...describeRescan(request, request.versions),
+    ...describeCorrections(request, request.versions),
     ...(request.voidedBy === undefined ? [] : [describeVoid(request.voidedBy, officeLanguage)]),
   ];
   const { laterInstruments = [] } = request;
@@ -83,9 +92,10 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
     ),
   };
   const address = (copy?.cover.code ?? portalLinkOf({ ...request, language: officeLanguage }, "records"))?.link;
-  const endorsement = { ...describeStamp(asRecorded, scan.pages, marks), address };
+  const endorsement = { ...describeStamp(asStamped, scan.pages, marks), address };
   const stamp = async (pdf: Uint8Array) => {
-    const recording = kind === "stamped" ? describeRecording(request, pdf.length) : undefined;
+    const recording =
+      kind === "stamped" ? describeRecording(request, stampedFeeOf(asStamped)?.amount, pdf.length) : undefined;
     const stampedPdf = await pdfWorker.run("stamp", pdf, { ...endorsement, recording }, certificate);
     return stampedPdf && { stampedPdf, recording };
   };
@@ -114,11 +124,14 @@ export async function renderPaper(request: PaperRequest, kind: PaperKind): Promi
 }
 
 /** What it takes to record the instrument again if a restore loses it. A void one must not come back in force. */
-function describeRecording(request: PaperRequest, scanLength: number): Uint8Array | undefined {
+function describeRecording(
+  request: PaperRequest,
+  paid: number | undefined,
+  scanLength: number,
+): Uint8Array | undefined {
   const { register, number, recordedValues, fieldValues, voidedBy } = request;
   const { recorded } = recordedValues;
   if (recorded === undefined || voidedBy !== undefined) return undefined;
-  const paid = stampedFeeOf({ ...request, fieldValues: recordedValues })?.amount;
   const isWithheld = fieldValues["copy"] !== "whole" || recordedValues["copy"] !== "whole";
   return encodeStampFacts({ register, number, recorded, scanLength, paid, isWithheld });
 }

@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import type { Rescan } from "@attestry/core/client";
-import { rescanStepName } from "@attestry/core/internal/register";
+import { feeCorrectionStepName, rescanStepName } from "@attestry/core/internal/register";
 import type { RecordState } from "@attestry/core/register";
 import { readVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
@@ -23,6 +23,7 @@ import {
   encodeKeptPages,
 } from "./record-instrument.ts";
 import type { Scan } from "./scan-store.ts";
+import { settleFee } from "./settle-fee.ts";
 
 /** Whether anything of the instrument was blacked out, withheld, shielded or erased. A new scan may show it again. */
 export async function hasHiddenParts(context: ReadContext, record: RecordState): Promise<boolean> {
@@ -38,7 +39,7 @@ export async function hasHiddenParts(context: ReadContext, record: RecordState):
 
 /**
  * It also gives an imported instrument its first image, and brings an erased image back.
- * The fees stay as they were charged. Whoever follows one of the
+ * The fee follows the new number of pages. Whoever follows one of the
  * instrument's names is alerted of a replaced scan, since a swapped page is as good as a forged deed.
  * @throws MALFORMED_REQUEST; CONFLICT_EXISTS if the record has changed, or the scan is another instrument's
  */
@@ -61,10 +62,12 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
       keptPages ?? (Object.hasOwn(values, "counter-pages") ? JSON.stringify(allPagesOf(scan.pages)) : undefined);
     const isErased = (await findRecordedScan(tx, record, scanSubjectOf(register, rescan.scan)))?.state === "erased";
     if (!isErased && values["counter-scan"] === rescan.scan && values["counter-pages"] === pagesValue) {
-      const lastStep = (await tx.reader.readSteps(register, number)).at(-1)?.parsedStep;
+      const steps = (await tx.reader.readSteps(register, number)).map(({ parsedStep }) => parsedStep);
+      const lastStep = steps.findLast(({ name }) => name !== feeCorrectionStepName);
       const hidesAsAsked =
         values["counter-hidden"] === encodeAreas(hiddenAreas) && (!rescan.isWithheld || values["copy"] === "withheld");
-      if (lastStep?.name === rescanStepName && lastStep.version === version && hidesAsAsked) return;
+      if (lastStep?.name === rescanStepName && lastStep.version === version && hidesAsAsked)
+        return settleFee(tx, counter, number, { note });
       throw counterRefusalError(`This is the scan that ${number} has already.`, "same_scan");
     }
     checkVersion(record, version);
@@ -88,5 +91,6 @@ export function rescanInstrument(counter: CounterContext, number: string, rescan
       idempotencyKey: scan.saltedHash,
       alertedNames: isAlerted ? await readIndexedNames(tx, record) : [],
     });
+    await settleFee(tx, counter, number, { note });
   });
 }

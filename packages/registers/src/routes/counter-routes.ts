@@ -117,7 +117,7 @@ export async function addCounterRoutes(
 
   addChangeRoute("corrections", indexCorrectionSchema, counter.correctIndex, {
     summary: "Correct an instrument's index",
-    description: "The wrong lines stay visible.",
+    description: "The wrong lines stay visible, and the fee is worked out again.",
   });
 
   app.post(`${registerPath}/unshielded`, {
@@ -194,12 +194,12 @@ export async function addCounterRoutes(
   addChangeRoute("rescans", rescanSchema, counter.rescan, {
     summary: "Replace an instrument's scan",
     description:
-      "The earlier scan is kept, and earlier copies are superseded. If anything was hidden, the image is withheld until it is released.",
+      "The earlier scan is kept, earlier copies are superseded, and the fee is worked out again. If anything was hidden, the image is withheld until it is released.",
   });
 
   addChangeRoute("fee-corrections", feeCorrectionSchema, counter.correctFee, {
     summary: "Correct an instrument's price or exemptions",
-    description: "Only the fees that depend on them change. The earlier bill is kept.",
+    description: "The fee is worked out again. The earlier bill is kept.",
   });
 
   app.get(`${registerPath}/records/:number/scans-and-bills`, {
@@ -209,9 +209,7 @@ export async function addCounterRoutes(
       params: recordParams,
       response: { 200: instrumentVersionsSchema },
     },
-    handler: async (request) => ({
-      versions: await counter.listVersions(toCounterRequest(request), request.params.number),
-    }),
+    handler: (request) => counter.listVersions(toCounterRequest(request), request.params.number),
   });
 
   addStoredScanRoutes(app, counter.storedScans);

@@ -161,7 +161,7 @@ export const counterResponse = defineResource("CounterAnswer", "The number that 
 
 export const indexCorrectionSchema = defineResource(
   "IndexCorrection",
-  "A correction of an instrument's index",
+  "A correction of an instrument's index. A price or exemptions, if given, replace the earlier ones",
   {
     version: { ...positiveIntSchema, description: "The version of the record that is wrong" },
     note: { ...textSchema, description: "Why" },
@@ -175,6 +175,8 @@ export const indexCorrectionSchema = defineResource(
     values: Type.Optional(fieldValuesSchema),
     ...referenceProperties,
     publicNames,
+    price: chargeProperties.price,
+    exemptions: chargeProperties.exemptions,
   },
   strict,
 );
@@ -195,7 +197,7 @@ export const rescanSchema = defineResource(
 
 export const feeCorrectionSchema = defineResource(
   "FeeCorrection",
-  "An instrument's right price and exemptions. The table of fees is that of its day of recording",
+  "An instrument's right price and exemptions. The table of fees is the one that applied at its recording",
   { version: seenVersion, note: { ...textSchema, description: "Why" }, ...chargeProperties },
   strict,
 );
@@ -277,24 +279,33 @@ export const billSchema = defineResource(
   },
 );
 
-export const instrumentVersionsSchema = Type.Object({
-  versions: Type.Array(
-    defineResource(
-      "InstrumentVersion",
-      "A step that gave an instrument a scan or a bill. What was erased is left out",
-      {
-        version: positiveIntSchema,
-        name: Type.String({ description: "The step's name" }),
-        registeredAt: Type.String({ description: "As in RFC 3339" }),
-        clerk: Type.Optional(Type.String()),
-        note: Type.Optional(Type.String()),
-        scan: Type.Optional(hashSchema),
-        pages: Type.Optional(Type.Array(keptPageSchema)),
-        bill: Type.Optional(billSchema),
-      },
+export const instrumentVersionsSchema = defineResource(
+  "InstrumentVersions",
+  "The scans and bills that an instrument has had",
+  {
+    fees: Type.Optional(
+      Type.Record(Type.String(), Type.Unknown(), {
+        description: "The profile's `fees` at the recording. Absent if the instrument's fee cannot be corrected",
+      }),
     ),
-  ),
-});
+    versions: Type.Array(
+      defineResource(
+        "InstrumentVersion",
+        "A step that gave an instrument a scan or a bill. What was erased is left out",
+        {
+          version: positiveIntSchema,
+          name: Type.String({ description: "The step's name" }),
+          registeredAt: Type.String({ description: "As in RFC 3339" }),
+          clerk: Type.Optional(Type.String()),
+          note: Type.Optional(Type.String()),
+          scan: Type.Optional(hashSchema),
+          pages: Type.Optional(Type.Array(keptPageSchema)),
+          bill: Type.Optional(billSchema),
+        },
+      ),
+    ),
+  },
+);
 
 export const counterTermsSchema = defineResource(
   "CounterTerms",

@@ -102,26 +102,6 @@ export function calculateFees(fees: FeeSchedule, query: FeeQuery): Bill {
   return { currency: fees.currency, lines, total };
 }
 
-/**
- * Works out again the fees that depend on the price or on an exemption. The others stay as they were charged, although
- * the table, the pages or the index may have changed since.
- * @throws as `calculateFees`
- */
-export function recalculateTaxes(fees: FeeSchedule, query: FeeQuery, charged: Bill): Bill {
-  const variableLabels = feeTableOn(fees, query.day)
-    .items.filter(
-      ({ rate, ifTaxed, waivedBy = [] }) => rate !== undefined || ifTaxed !== undefined || waivedBy.length > 0,
-    )
-    .map(({ label }) => label.en);
-  const isVariable = ({ label, price, exemption }: BillLine): boolean =>
-    price !== undefined || exemption !== undefined || variableLabels.includes(label.en);
-  const lines = [
-    ...charged.lines.filter((line) => !isVariable(line)),
-    ...calculateFees(fees, query).lines.filter(isVariable),
-  ];
-  return { currency: charged.currency, lines, total: lines.reduce((sum, { amount }) => sum + amount, 0) };
-}
-
 /** A percentage has at most six decimals, so it is a whole number of these parts of one. */
 const percentDenominator = 100_000_000n;
 

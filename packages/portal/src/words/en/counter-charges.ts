@@ -67,10 +67,12 @@ export const words = {
     refund: (amount: string): string => `To be refunded: ${amount}`,
     feeReason: "Why the price is corrected",
     submitFee: "Save the price",
-    feeCorrected: "The price is corrected. Save the receipt again, and settle the difference.",
+    feeCorrected: "The price is corrected.",
+    feeChanged: (before: string, after: string): string =>
+      `The fee is now ${after} instead of ${before}. Save the receipt and the stamped document again.`,
     earlier: "Earlier scans and fees",
     earlierHint: "Only staff see these.",
-    corrected: (number: string): string => `Price of ${number} corrected`,
+    corrected: (number: string): string => `Fee of ${number} corrected`,
     change: (before: string, after: string): string => `From ${before} to ${after}. The sums include the difference.`,
   },
   chargeFaults: {
@@ -81,6 +83,7 @@ export const words = {
     fee_changed: "The fees have changed, and nothing is recorded yet. Check the total, and press Record again.",
     price: "The fees have changed, and nothing is recorded yet. Enter the price, and press Record again.",
     exemption: "The exemptions have changed, and nothing is recorded yet. Check them, and press Record again.",
+    needs_price: "This kind of document is taxed. Enter the price or an exemption, and save again.",
     restricted_kind: "No image of this kind of document is public.",
   },
 };

@@ -69,10 +69,12 @@ export const words: typeof en = {
     refund: (amount) => `Por devolver: ${amount}`,
     feeReason: "Por qué se corrige el precio",
     submitFee: "Guardar el precio",
-    feeCorrected: "El precio está corregido. Guarde de nuevo el recibo y liquide la diferencia.",
+    feeCorrected: "El precio está corregido.",
+    feeChanged: (before, after) =>
+      `La cuota es ahora de ${after} en lugar de ${before}. Guarde de nuevo el recibo y el documento sellado.`,
     earlier: "Escaneos y cuotas anteriores",
     earlierHint: "Solo los ve el personal.",
-    corrected: (number) => `Precio de ${number} corregido`,
+    corrected: (number) => `Cuota de ${number} corregida`,
     change: (before, after) => `De ${before} a ${after}. Las sumas incluyen la diferencia.`,
   },
   chargeFaults: {
@@ -83,6 +85,7 @@ export const words: typeof en = {
     fee_changed: "Las cuotas cambiaron, y aún no se inscribió nada. Revise el total y presione Inscribir de nuevo.",
     price: "Las cuotas cambiaron, y aún no se inscribió nada. Escriba el precio y presione Inscribir de nuevo.",
     exemption: "Las exenciones cambiaron, y aún no se inscribió nada. Revíselas y presione Inscribir de nuevo.",
+    needs_price: "Este tipo de documento paga impuesto. Escriba el precio o una exención, y guarde de nuevo.",
     restricted_kind: "Ninguna imagen de este tipo de documento es pública.",
   },
 };

@@ -135,7 +135,21 @@ test("mistakes at the counter", async (t) => {
 
     const { bill, previousBill } = (await staff.dayBook(register, {})).lines.at(-1) ?? {};
     assert.deepEqual([await fieldOf(number, "fee"), bill?.total, previousBill?.total], ["11.00 USD", 1100, 1200]);
-    assert.equal((await clerk.versions(number)).versions.length, 1);
+    assert.equal((await clerk.versions(number)).versions.length, 3);
+  });
+
+  await t.test("a canceled scan takes its fee with it, and that fee cannot be canceled alone", async () => {
+    const number = await record("One page");
+    await rescan(number, "", { scan: (await clerk.storeScan(await paper("Four pages", "", 4))).scan });
+    await assert.rejects(file(number, 2), /follows from a new scan/);
+    await cancel(number, 1);
+
+    const { bill, previousBill } = (await staff.dayBook(register, {})).lines.at(-1) ?? {};
+    assert.deepEqual([await fieldOf(number, "fee"), bill?.total, previousBill?.total], ["10.00 USD", 1000, 3550]);
+    assert.deepEqual(
+      (await clerk.versions(number)).versions.map((version) => version.bill?.total),
+      [1000, 3550, 1000],
+    );
   });
 
   await t.test("a scan does not return if it was recorded elsewhere before the last approval", async () => {

@@ -2,16 +2,19 @@
 
 import type { MistakeCorrection } from "@attestry/core/client";
 import {
+  type Bill,
   canceledState,
   correctionReasonField,
+  feeCorrectionStepName,
   isTypedField,
   parseBill,
   parseStepName,
   parseWrongReferences,
 } from "@attestry/core/internal/register";
-import { type Hash, type RecordState, valuesIn, writeMoney } from "@attestry/core/register";
+import { type Hash, type RecordState, valuesIn } from "@attestry/core/register";
 import { correctionError, laterEntryError } from "../../corrections/correction-error.ts";
 import { listLaterSteps } from "../../corrections/undo-step.ts";
+import { billFields, encodeBill, isSameBill, readBilling } from "../../counter/instrument-billing.ts";
 import { findScanOwner } from "../../counter/instrument-numbers.ts";
 import { hasHiddenParts } from "../../counter/rescan-instrument.ts";
 import type { MistakenStep } from "../../model/corrected-history.ts";
@@ -71,13 +74,33 @@ export async function completeInstrumentCancellation(
 ): Promise<Fields> {
   if (restored.state === canceledState) return refundFees(context, restored, hashField);
 
+  checkNotDerived(mistaken);
   checkNotOverwritten(mistaken);
   await checkRevealsNothing(context, mistaken.record, restored);
 
   return [
     ...(await markCanceledLinks(context, mistaken.record, restored, hashField)),
     ...(await decideImage(context, mistaken, restored, hashField)),
+    ...(await restoreFee(context, mistaken.record, restored, hashField)),
   ];
+}
+
+const hashBill = (bill: Bill, hashField: HashField): Fields =>
+  Object.entries(encodeBill(bill)).map(([field, value]) => hashField(field, value));
+
+/** The fee follows the restored scan, index and price. */
+async function restoreFee(
+  context: ReadContext,
+  record: RecordState,
+  restored: RecordState,
+  hashField: HashField,
+): Promise<Fields> {
+  const { due } = (await readBilling(context, restored)) ?? {};
+  const { "counter-bill": charged } = await readFieldValues(context, record);
+  if (due === undefined || charged === undefined) return [];
+
+  const chargedFields = record.fields.filter(({ name }) => billFields.includes(name));
+  return isSameBill(due, parseBill(charged)) ? chargedFields : hashBill(due, hashField);
 }
 
 /** An empty bill, so that the day book counts the refund as it counts a corrected price. */
@@ -85,18 +108,23 @@ async function refundFees(context: ReadContext, record: RecordState, hashField: 
   const { "counter-bill": bill } = await readFieldValues(context, record);
   if (bill === undefined) return [];
 
-  const { currency } = parseBill(bill);
-  return [
-    hashField("fee", writeMoney({ amount: 0, currency })),
-    hashField("counter-bill", JSON.stringify({ currency, lines: [], total: 0 })),
-  ];
+  return hashBill({ currency: parseBill(bill).currency, lines: [], total: 0 }, hashField);
 }
 
-/** A later scan, bill or list of wrong references builds on the earlier one, so they are canceled newest first. */
+/** A fee that only follows another correction would be worked out to the same amount again. */
+function checkNotDerived({ step }: MistakenStep): void {
+  if (step.parsedStep.name === feeCorrectionStepName && !setsField(step, "counter-basis"))
+    throw correctionError(
+      "counter",
+      "This fee follows from a new scan or a correction of the index. Cancel that entry.",
+    );
+}
+
+/** A later scan, price or list of wrong references builds on the earlier one, so they are canceled newest first. */
 function checkNotOverwritten(mistaken: MistakenStep): void {
   const fields = fieldsSetBy([mistaken.step])
     .map(({ name }) => name)
-    .filter((name) => !shieldingFields.includes(name) && !remarkFields.includes(name));
+    .filter((name) => ![...shieldingFields, ...remarkFields, ...billFields].includes(name));
   const later = listLaterSteps(mistaken).find((step) => fields.some((field) => setsField(step, field)));
   if (later !== undefined) throw laterEntryError(later.number, later.parsedStep.name);
 }

@@ -8,6 +8,7 @@ import {
   createDerivedStore,
   type DerivedCollection,
   defineDerivedCollection,
+  writesOf,
 } from "@attestry/notary/internal/collections";
 import { batchCalls } from "@attestry/platform/internal/system";
 import type { RuleBook } from "./rule-book.ts";
@@ -31,6 +32,8 @@ export interface ProfileStore {
   read(register: string): Promise<RegisterProfile>;
   /** The profile in use. It may name steps or fields that the rules no longer have. @throws UNAVAILABLE_MISMATCH */
   readParsed(register: string): Promise<Profile>;
+  /** The profile that was in use at that entry of the log. @throws UNAVAILABLE_MISMATCH */
+  readParsedAt(register: string, entryIndex: number): Promise<Profile>;
   /**
    * Durable when it resolves. The text that is in use already makes no new version.
    * @throws CONFLICT_EXISTS if another change came first
@@ -112,6 +115,16 @@ export function createProfileStore(
     return profile;
   }
 
+  async function readParsedAt(register: string, entryIndex: number): Promise<Profile> {
+    await rows?.countChanges(); // throws if a version is lost
+    const actions = (await access?.actions.listAll()) ?? [];
+    const versions = ("knownItems" in actions ? actions.knownItems : actions)
+      .flatMap(writesOf)
+      .filter(({ table, key }) => table === profileRows.table && key["register"] === register);
+    const storedText = versions.findLast((version) => version.entryIndex < entryIndex)?.row?.["content"];
+    return parseProfile(buildText(register, storedText as string | undefined));
+  }
+
   // A search asks once for each record that it finds.
   const readParsed = batchCalls(async (registers: readonly string[]) => {
     const profiles = new Map<string, Profile>();
@@ -125,6 +138,7 @@ export function createProfileStore(
       return { register, version, hash: hashText(text), text };
     },
     readParsed,
+    readParsedAt,
     async put(principal, register, text) {
       if (access === undefined || rows === undefined) throw new TypeError("Profiles need the record of actions.");
       const current = await read(register);

@@ -1,7 +1,13 @@
 /** A clerk's correction of a recorded instrument's index. */
 
 import type { RegisterRecord } from "@attestry/core/client";
-import { parseWrongReferences, profileLabelOf, voidLinkKind } from "@attestry/core/internal/register";
+import {
+  type Profile,
+  parseWrongReferences,
+  profileLabelOf,
+  toPresentedInstrument,
+  voidLinkKind,
+} from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
@@ -9,6 +15,7 @@ import { TextField } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useDraft, useDraftState } from "../../../use-draft.ts";
+import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import type { CounterContext, CounterWords } from "./counter-context.ts";
 import { FormRefusal } from "./form-refusal.tsx";
 import { CheckboxGroup, emptyIndexInput, IndexFields, indexFaultOf, toInstrumentFields } from "./index-fields.tsx";
@@ -20,10 +27,22 @@ export interface AmendInstrumentProps {
   readonly record: RegisterRecord;
   /** By field. */
   readonly fieldValues: Partial<Record<string, string>>;
+  /** With the fees that applied at the recording. Undefined while it loads, or if the fee cannot be corrected. */
+  readonly billingProfile: Profile | undefined;
+  /** What to refund or collect, if the last change on this page has changed the fee. */
+  readonly feeChange: VNode | undefined;
   onChanged(): Promise<void>;
 }
 
-export function CorrectionForm({ words, context, record, fieldValues, onChanged }: AmendInstrumentProps): VNode {
+export function CorrectionForm({
+  words,
+  context,
+  record,
+  fieldValues,
+  billingProfile,
+  feeChange,
+  onChanged,
+}: AmendInstrumentProps): VNode {
   const { number, version, entries, links = [] } = record;
   const { language } = useShell();
   const draft = useDraft("correction");
@@ -35,10 +54,25 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
   const [note, setNote] = useDraftState(draft, "note", "");
   const [isSaved, setSaved] = useState(false);
   const [shieldedNames, setShieldedNames] = useDraftState<string[]>(draft, "shieldedNames", []);
+  const [chargeInput, setChargeInput] = useDraftState(draft, "chargeInput", emptyChargeInput);
   const correction = toInstrumentFields(context, indexInput);
   const newNames = correction.lines.map(({ name }) => name);
   // A name that was selected for shielding and then edited must not become public unnoticed.
   const hasStaleSelection = shieldedNames.some((name) => !newNames.includes(name));
+  const lacksPrice = error?.data["fault"] === "needs_price";
+  const corrected = toPresentedInstrument(
+    [
+      ...entries.flatMap(({ id, kind, name }) => (endedIds.includes(id) ? [] : { role: kind, name })),
+      ...correction.lines,
+    ],
+    links.filter(({ record: linkedRecord = "" }) => !wrongReferenceNumbers.includes(linkedRecord)),
+    { ...fieldValues, ...correction.values },
+  );
+  const refers = [...(corrected.refers ?? []), ...(correction.refers ?? [])];
+  // The server says when the new kind of document needs a price that the old one did not.
+  const asksPrice = lacksPrice || chargeInput.priceText !== "" || chargeInput.reasons.size > 0;
+  const charge =
+    asksPrice && billingProfile ? chargeOf(billingProfile, { ...corrected, refers }, chargeInput) : undefined;
   async function correct(): Promise<void> {
     await context.client.correct(number, {
       ...correction,
@@ -49,7 +83,10 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
       wrongRefers: wrongReferenceNumbers,
       note: note || " ",
       publicNames,
+      ...(charge?.bill && { exemptions: charge.exemptions }),
+      ...(charge?.price !== undefined && { price: charge.price }),
     });
+    setChargeInput(emptyChargeInput);
     setIndexInput(emptyIndexInput);
     setEndedIds([]);
     setWrongReferenceNumbers([]);
@@ -111,6 +148,16 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
             {words.staleSelection}
           </p>
         )}
+        {charge && (
+          <ChargeFields
+            words={words.charge}
+            idPrefix="index-"
+            charge={charge}
+            input={chargeInput}
+            showsErrors={lacksPrice}
+            onChange={setChargeInput}
+          />
+        )}
         <TextField
           id="note"
           label={words.correctionReason}
@@ -126,7 +173,13 @@ export function CorrectionForm({ words, context, record, fieldValues, onChanged 
           onChange={setPublicNames}
         />
         <SubmitButton label={words.submitCorrection} />
-        <p role="status">{isSaved && words.corrected}</p>
+        <p role="status">
+          {isSaved && (
+            <>
+              {words.corrected} {feeChange}
+            </>
+          )}
+        </p>
       </form>
     </details>
   );

@@ -5,13 +5,13 @@ import {
   type Bill,
   billFor,
   type ClaimedExemption,
-  correctedBillFor,
   describeBill,
   type FeeSchedule,
   feeTableOn,
   type LocalizedText,
   listApplicableFees,
   localize,
+  type PresentedInstrument,
   type Profile,
 } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
@@ -39,16 +39,8 @@ export interface Charge {
   readonly bill: Bill | undefined;
 }
 
-/**
- * What was typed for another kind of document does not count.
- * @param charged the bill that is corrected, if the instrument is recorded already
- */
-export function chargeOf(
-  profile: Profile,
-  instrument: Parameters<typeof billFor>[1],
-  input: ChargeInput,
-  charged?: Bill,
-): Charge {
+/** What was typed for another kind of document does not count. */
+export function chargeOf(profile: Profile, instrument: PresentedInstrument, input: ChargeInput): Charge {
   const fees = profile.fees as FeeSchedule;
   const items = listApplicableFees(fees, { ...instrument, serviceName: "record" });
   const offered = Object.entries(feeTableOn(fees, instrument.day).exemptions ?? {}).filter(([name]) =>
@@ -64,8 +56,7 @@ export function chargeOf(
   const price = asksPrice ? parseAmount(input.priceText, fees.currency) : undefined;
   const charge = { asksPrice, price, offered, exemptions };
   try {
-    const priced = { ...instrument, price, exemptions };
-    return { ...charge, bill: charged ? correctedBillFor(profile, priced, charged) : billFor(profile, priced) };
+    return { ...charge, bill: billFor(profile, { ...instrument, price, exemptions }) };
   } catch (error) {
     if (!isAttestryError(error) || error.code !== "MALFORMED_REQUEST") throw error;
     return { ...charge, bill: undefined };
@@ -76,12 +67,14 @@ interface ChargeFieldsProps {
   readonly words: CounterWords["charge"];
   readonly charge: Charge;
   readonly input: ChargeInput;
+  /** For a page that has these fields twice. */
+  readonly idPrefix?: string;
   /** Marks what is missing. */
   readonly showsErrors: boolean;
   onChange(change: (previous: ChargeInput) => ChargeInput): void;
 }
 
-export function ChargeFields({ words, charge, input, showsErrors, onChange }: ChargeFieldsProps): VNode {
+export function ChargeFields({ words, charge, input, idPrefix = "", showsErrors, onChange }: ChargeFieldsProps): VNode {
   const { language } = useShell();
   const { asksPrice, price, offered, exemptions, bill } = charge;
   const setReason = (name: string, reason: string | undefined): void =>
@@ -96,7 +89,7 @@ export function ChargeFields({ words, charge, input, showsErrors, onChange }: Ch
     <>
       {asksPrice && (
         <TextField
-          id="price"
+          id={`${idPrefix}price`}
           label={words.price}
           hint={words.priceHint}
           error={showsErrors && isPriceWrong ? words.needsPrice : undefined}
@@ -119,7 +112,7 @@ export function ChargeFields({ words, charge, input, showsErrors, onChange }: Ch
                 />
                 {reason !== undefined && (
                   <TextField
-                    id={`exemption-${index}`}
+                    id={`${idPrefix}exemption-${index}`}
                     label={words.reason(localize(label, language))}
                     hint={words.reasonHint}
                     error={showsErrors && reason.trim() === "" ? words.needsReason : undefined}

@@ -1,4 +1,4 @@
-/** For staff: the scans and bills that an instrument had before it was scanned again, or its price was corrected. */
+/** For staff: the scans and bills that an instrument had before it was scanned again, or its fee was corrected. */
 import { profileLabelOf } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { ScanViewer } from "../../../parts/scan-viewer.tsx";

@@ -1,6 +1,6 @@
 /** A clerk corrects the price or the exemptions of a recorded instrument. */
 import { formatAmount } from "@attestry/core/internal/amount";
-import { parseBill, referencesOf } from "@attestry/core/internal/register";
+import { parseBill, toPresentedInstrument } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { SubmitButton } from "../../../parts/button.tsx";
@@ -12,12 +12,14 @@ import type { AmendInstrumentProps } from "./amend-instrument.tsx";
 import { ChargeFields, chargeOf, emptyChargeInput } from "./charge-fields.tsx";
 import { CounterError } from "./counter-error.tsx";
 
-/** Renders nothing if none of the instrument's fees depends on a price or an exemption. */
+/** Renders nothing if the instrument's fee is right, and depends on neither a price nor an exemption. */
 export function FeeCorrectionForm({
   words,
   context,
   record,
   fieldValues,
+  billingProfile,
+  feeChange,
   onChanged,
 }: AmendInstrumentProps): VNode | null {
   const { versions } = words;
@@ -29,19 +31,11 @@ export function FeeCorrectionForm({
   const [wasSubmitted, setSubmitted] = useState(false);
   const [isSaved, setSaved] = useState(false);
   const [isOpen, setOpen] = useState(draft.restored !== undefined);
-  const { recorded, "counter-bill": billJson } = fieldValues;
-  if (recorded === undefined || billJson === undefined) return null;
+  const billJson = fieldValues["counter-bill"];
+  if (billingProfile === undefined || billJson === undefined) return null;
   const charged = parseBill(billJson);
-  // A document that was recorded again after a restore has an empty bill.
-  if (charged.lines.length === 0 && "paidEarlier" in JSON.parse(billJson)) return null;
-  const instrument = {
-    day: recorded.slice(0, 10),
-    pages: Number(fieldValues["pages"] ?? 0),
-    lines: record.entries.map(({ kind }) => ({ role: kind })),
-    refers: referencesOf(record.links ?? [], fieldValues["counter-wrong"]),
-    fieldValues: Object.fromEntries(Object.entries(fieldValues).map(([field, value = ""]) => [field, value])),
-  };
-  const charge = chargeOf(context.profile, instrument, input, charged);
+  const lines = record.entries.map(({ kind, name }) => ({ role: kind, name }));
+  const charge = chargeOf(billingProfile, toPresentedInstrument(lines, record.links ?? [], fieldValues), input);
   const { bill, price, exemptions } = charge;
   const difference = (bill ?? charged).total - charged.total;
   if (!charge.asksPrice && charge.offered.length === 0 && difference === 0 && !isSaved) return null;
@@ -87,7 +81,13 @@ export function FeeCorrectionForm({
           />
           {!lacksNote && <CounterError words={words} error={error} />}
           <SubmitButton label={versions.submitFee} />
-          <p role="status">{isSaved && versions.feeCorrected}</p>
+          <p role="status">
+            {isSaved && (
+              <>
+                {versions.feeCorrected} {feeChange}
+              </>
+            )}
+          </p>
         </form>
       )}
     </details>

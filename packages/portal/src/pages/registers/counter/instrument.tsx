@@ -7,6 +7,7 @@ import {
   accessOfRecord,
   choiceLabel,
   counterDataFields,
+  type FeeSchedule,
   feeCorrectionStepName,
   findVoidingOrder,
   hasPublicCopies,
@@ -38,6 +39,7 @@ import { type CounterContext, type CounterWords, loadCounterContext } from "./co
 import { CounterError } from "./counter-error.tsx";
 import { CounterNav } from "./counter-nav.tsx";
 import { EarlierVersions } from "./earlier-versions.tsx";
+import { describeFeeChange } from "./fee-change.tsx";
 import { FeeCorrectionForm } from "./fee-correction-form.tsx";
 import { RecordedAgainNotice } from "./lost-notices.tsx";
 import { OnRecordNotice } from "./on-record-notice.tsx";
@@ -61,14 +63,21 @@ const isRecordedInError = ({ steps }: RegisterRecord): boolean => steps[0]?.canc
 export function Instrument({ words, record: initialRecord, session, children }: InstrumentProps): VNode {
   const { register, number } = initialRecord;
   const [record, setRecord] = useState(initialRecord);
+  const [previousRecord, setPreviousRecord] = useState(initialRecord);
   const [showsVersions, setShowsVersions] = useState(false);
   const { value: context, problem } = useRemote(() => loadCounterContext(register, session), register);
+  const { language } = useShell();
+  const isClerk = hasPermission(session, "register:decide");
+  const hasBill = isClerk && context !== undefined && record.fields.some(({ name }) => name === "counter-bill");
+  const { value: billing, problem: billingProblem } = useRemote(
+    async () => (hasBill ? context.client.versions(number) : undefined),
+    `${number} ${hasBill}`,
+  );
   if (context === undefined)
     return problem ? <CounterError words={words} error={problem} /> : <p role="status">{words.loading}</p>;
   // A dash in one of the counter's own fields is what a canceled entry has left.
   const fields = record.fields.filter(({ name, value }) => value !== removedValue || isTypedField(name));
   const fieldValues = Object.fromEntries(fields.map(({ name, value }) => [name, value]));
-  const isClerk = hasPermission(session, "register:decide");
   const isCanceled = isRecordedInError(record);
   const isRecorded = record.state !== "rejected" && !isCanceled;
   const steps = record.steps.filter(({ canceledBy }) => canceledBy === undefined);
@@ -113,7 +122,12 @@ export function Instrument({ words, record: initialRecord, session, children }: 
     context,
     record,
     fieldValues,
-    onChanged: () => registers.record(register, number).then(setRecord),
+    billingProfile: billing?.fees && { ...context.profile, fees: billing.fees as unknown as FeeSchedule },
+    feeChange: describeFeeChange(words.versions, previousRecord, record, language),
+    async onChanged() {
+      setRecord(await registers.record(register, number));
+      setPreviousRecord(record);
+    },
   };
   return (
     <div class="counter">
@@ -158,6 +172,7 @@ export function Instrument({ words, record: initialRecord, session, children }: 
       {isClerk && isRecorded && <CorrectionForm {...amendProps} />}
       {isClerk && isRecorded && <RescanForm {...amendProps} />}
       {isClerk && isRecorded && <FeeCorrectionForm {...amendProps} />}
+      <CounterError words={words} error={billingProblem} />
       {/* The black areas of an earlier scan must not stay in the form. */}
       {isClerk && <ShieldForm key={`shield ${lastRescan?.version}`} {...amendProps} />}
       {isClerk && isRecorded && voidedBy === undefined && <VoidForm {...amendProps} />}

@@ -14,7 +14,7 @@ import { CounterError } from "./counter-error.tsx";
 import { type Arrangement, allPagesOf, pageUrlOf } from "./page-arrangement.ts";
 import { ScanPages } from "./scan-pages.tsx";
 
-export function RescanForm({ words, context, record, fieldValues, onChanged }: AmendInstrumentProps): VNode {
+export function RescanForm({ words, context, record, fieldValues, feeChange, onChanged }: AmendInstrumentProps): VNode {
   const { versions } = words;
   const { busy, error, run } = useAction();
   const draft = useDraft("rescan");
@@ -92,6 +92,7 @@ export function RescanForm({ words, context, record, fieldValues, onChanged }: A
         <p role="status">
           {scan ? words.scanSummary(scan.name, scan.pages) : busy && words.reading}
           {isSaved && `${versions.rescanned} ${isWithheld ? words.willWithhold : ""}`}
+          {isSaved && feeChange}
         </p>
       )}
     </details>

@@ -102,6 +102,8 @@ test("a parcel's instruments, and their new versions", async (t) => {
     await look(clerk, "rescan");
     await clerk.getByRole("button", { name: versions.submitRescan }).click();
     await clerk.getByText(versions.rescannedOn).waitFor();
+    await clerk.getByText(versions.due("$8.50")).waitFor();
+    await look(clerk, "rescanned");
   });
 
   await t.test("she corrects its price, and the daily report has the difference", async () => {
@@ -117,8 +119,20 @@ test("a parcel's instruments, and their new versions", async (t) => {
     await look(clerk, "earlier-versions");
     await clerk.goto(`${at}/day-book`);
     const balance = clerk.getByRole("region", { name: words.balance.title });
-    assert.match(await balance.innerText(), /-\$1,800\.00.*Transfer tax\s+\$200\.00\s+Parcels\s+\$30\.00.*\$270\.00/s);
+    assert.match(await balance.innerText(), /-\$1,800\.00.*Transfer tax\s+\$200\.00\s+Parcels\s+\$30\.00.*\$278\.50/s);
     await look(clerk, "corrected-day");
+  });
+
+  await t.test("she corrects a lien to a deed, and is asked for its price", async () => {
+    await clerk.goto(`${at}/records/${lien}`);
+    await clerk.getByText(words.correct, { exact: true }).click();
+    await clerk.locator("#field-kind").selectOption("deed");
+    await clerk.locator("#note").fill("Misread");
+    await clerk.getByRole("button", { name: words.submitCorrection }).click();
+    await clerk.getByLabel(words.charge.price).fill("100,000");
+    await look(clerk, "index-price");
+    await clerk.getByRole("button", { name: words.submitCorrection }).click();
+    await clerk.getByText(versions.due("$100.00")).waitFor();
   });
 
   await t.test("an audit finds nothing wrong with the new versions", async () => {
