@@ -113,3 +113,20 @@ test("members who approve a register's rules at the same time put them in force"
   await voteAtOnce(approveRules);
   assert.equal((await (await open(a)).readHealth(rules)).hasRules, true);
 });
+
+test("rules that another member's vote has just put in force do not pass for other rules", async (t) => {
+  await chain.control("evm_setAutomine", true);
+  const { contract: consortium } = await deployContract({ url, chainId, account: a, members: [a.address] });
+  const options = { url, chainId, account: a, finality: 0 };
+  const contract = await deployRegister(options, consortium);
+  const rules = rulesFor("land", { chainId, contract: contract.slice(2) });
+  const node = await startNodeProxy(t, url);
+  const ledger = await openRegisterLedger({ ...options, url: node.url }, contract, "ab".repeat(32));
+  await ledger.follow(rules);
+  // The first answer is from before the deciding vote, when the contract had no rules.
+  let earlyAnswers = 1;
+  node.faultOf = (method) =>
+    method === "eth_call" && earlyAnswers-- > 0 ? { result: `0x${"0".repeat(64)}` } : undefined;
+
+  await assert.doesNotReject(ledger.follow(rules));
+});

@@ -104,7 +104,7 @@ export function createLedgerQueue(ledgers: ReadonlyMap<string, RegisterLedger>, 
   async function recover(register: string, steps: readonly QueueEntry[], error: unknown): Promise<void> {
     if (isAttestryError(error) && error.data["reason"] === "other-rules") {
       await renewRules(register);
-      return sleep(delaysMs.poll);
+      return sleep(delaysMs.early);
     }
     const message = isAttestryError(error) ? error.message : "The ledger request failed; see the server's log.";
     logger.warn({ err: error, register }, "register steps could not be sent to the ledger");

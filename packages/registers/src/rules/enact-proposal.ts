@@ -25,6 +25,7 @@ export async function transactChange(
   register: string,
   change: (writeLock: WriteLock) => Promise<RulesChange>,
 ): Promise<RulesChange> {
+  await catchUpWithVotes(context, register);
   const result = await context.transact(change);
   if (result.proposal?.missing.some(({ as }) => as === "ledger") !== true) return result;
   await context.renewRules(register);
@@ -32,6 +33,12 @@ export async function transactChange(
   return outcome.proposal === undefined
     ? outcome
     : { ...outcome, proposal: await withLedgerWait(context, outcome.proposal) };
+}
+
+/** Nobody tells the notary of the members' votes, so the agreed version may be in force on the ledger already. */
+async function catchUpWithVotes(context: RegisterContext, register: string): Promise<void> {
+  if (findCurrentRules(context, register) === undefined) return;
+  if ((await findAgreedProposal(context, register)) !== undefined) await context.renewRules(register);
 }
 
 /**

@@ -37,31 +37,36 @@ export function createRuleRenewals(context: RegisterContext, logger: Logger): Ru
   const registerLock = createKeyedLock();
   const abortController = new AbortController();
   const { signal } = abortController;
+  const retryingRegisters = new Set<string>();
 
-  /** @param releaseCaller called once it is known whether the change succeeds immediately */
-  async function renewWithRetries(register: string, releaseCaller: () => void): Promise<void> {
+  function attempt(register: string): Promise<void> {
+    return registerLock.run([register], async () => {
+      if (!signal.aborted) await bringIntoForce(context, register, signal);
+    });
+  }
+
+  /** Holds no lock while it pauses, so that a caller never waits for the next retry. */
+  async function keepTrying(register: string): Promise<void> {
+    if (retryingRegisters.has(register)) return;
     let lastProblem: string | undefined;
     const delayAfterError = (error: unknown, failures: number): number => {
-      releaseCaller();
       if (String(error) !== lastProblem)
         logger.warn({ err: error, register }, "new register rules are waiting for the ledger");
       lastProblem = String(error);
       const awaitsMembers = isAttestryError(error) && error.data["reason"] === "rules-unapproved";
       return backOff(failures, 500, awaitsMembers ? maxMembersDelayMs : maxRetryDelayMs);
     };
-    if (signal.aborted) return;
+    retryingRegisters.add(register);
     // `retry` throws only when the notary stops; the agreed version is stored.
     // harmless: tried again
-    await retry(() => bringIntoForce(context, register, signal), delayAfterError, { ref: false, signal }).catch(
-      () => {},
-    );
+    await retry(() => attempt(register), delayAfterError, { ref: false, signal }).catch(() => {});
+    retryingRegisters.delete(register);
   }
 
   return {
     async renew(register) {
-      const { promise: callerReleased, resolve: releaseCaller } = Promise.withResolvers<void>();
-      const renewal = registerLock.run([register], () => renewWithRetries(register, releaseCaller));
-      await Promise.race([renewal, callerReleased, pause(ledgerTimeoutMs, { ref: false })]);
+      const firstAttempt = attempt(register).catch(() => void keepTrying(register)); // harmless: tried again
+      await Promise.race([firstAttempt, pause(ledgerTimeoutMs, { ref: false })]);
     },
     async close() {
       abortController.abort();

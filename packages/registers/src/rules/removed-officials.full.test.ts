@@ -5,6 +5,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import { type Change, orderHash } from "@attestry/core/register";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { countyAt } from "../../test-kit/county.ts";
 import { answer, clientOf, createPerson, fillOffices, hashOf, type Person } from "../../test-kit/register.ts";
 import { startOnLedger } from "../../test-kit/voting-ledger.ts";
 
@@ -188,4 +189,18 @@ test("a removal that other terms overtake is proposed again, even after its dead
     pending.map(({ changes }) => changes),
     [[`court: ${judge.party} leaves office`]],
   );
+});
+
+test("a change right after the members' vote is made for the version that they voted for", async (t) => {
+  const { server, votes } = await startOnLedger(t);
+  const { admin } = countyAt(server);
+  const [clerk, judge] = [createPerson().party, createPerson().party];
+  votes.lastVersion = (await admin.rules("land")).version;
+  await admin.proposeOfficials("land", { clerk: [clerk] });
+  await assert.rejects(admin.proposeOfficials("land", { court: [judge] }), /is being sent to the register's ledger/);
+
+  votes.lastVersion += 1;
+  const { proposal } = await admin.proposeOfficials("land", { court: [judge] });
+
+  assert.partialDeepStrictEqual(JSON.parse(proposal?.text ?? "").officials, { clerk: [clerk], court: [judge] });
 });

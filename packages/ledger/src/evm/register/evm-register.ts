@@ -138,6 +138,24 @@ export async function openRegisterLedger(
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { node: rpc.node } });
   }
 
+  /** Resolves if the rules are in force afterwards, whoever's vote has decided. @throws as `RegisterLedger.follow` */
+  async function voteForRules(table: RuleTable, hash: Hex): Promise<void> {
+    const isCarried = async (): Promise<boolean> => (await readRulesHash()) === hash;
+    const data = encodeFunctionData({ abi, functionName: "approveRules", args: [table] });
+    const trialResult = await simulateCall(data);
+    if ("revert" in trialResult) {
+      if (await isCarried()) return; // the contract refuses a vote for the rules that it has just adopted
+      throw rulesRefusedError(trialResult.revert, account.address, await readRulesVersion());
+    }
+
+    // This is repeated until the others have approved, and each transaction would be paid for.
+    const { missingMembers, needed } = await readRuleApprovals(contractRef, hash);
+    if (missingMembers.includes(account.address) || needed <= 0) await sendVote(() => send(data), isCarried);
+    if (await isCarried()) return;
+    const message = "More than half of the contract's members must approve the register's rules.";
+    throw ledgerRefusalError("rules-unapproved", message);
+  }
+
   /** The records at version 1 that are not on the ledger yet. */
   async function findMissingRecords(records: readonly LedgerRecord[]): Promise<LedgerRecord[]> {
     const firstVersions = new Map(
@@ -167,24 +185,7 @@ export async function openRegisterLedger(
     async follow(rules) {
       const table = ruleTableOf(rules);
       const hash = hashOfRules(table);
-      if ((await readRulesHash()) !== hash) {
-        const data = encodeFunctionData({ abi, functionName: "approveRules", args: [table] });
-        const trialResult = await simulateCall(data);
-        if ("revert" in trialResult)
-          throw rulesRefusedError(trialResult.revert, account.address, await readRulesVersion());
-        // This is repeated until the others have approved, and each transaction would be paid for.
-        const { missingMembers, needed } = await readRuleApprovals(contractRef, hash);
-        if (missingMembers.includes(account.address) || needed <= 0)
-          await sendVote(
-            () => send(data),
-            async () => (await readRulesHash()) === hash,
-          );
-        if ((await readRulesHash()) !== hash)
-          throw ledgerRefusalError(
-            "rules-unapproved",
-            "More than half of the contract's members must approve the register's rules.",
-          );
-      }
+      if ((await readRulesHash()) !== hash) await voteForRules(table, hash);
       await awaitFinal(hash);
     },
     async readMissingApprovals(rules) {
