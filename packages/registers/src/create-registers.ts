@@ -258,7 +258,7 @@ export function createRegisters(
           protectedNames,
           view,
           options.records,
-          { ...correction, dryRun: options.dryRun },
+          { ...correction, dryRun: options.dryRun, table: options.source },
           (records) => importRecords(context, protectedNames, register, { ...options, records }),
         ),
       );

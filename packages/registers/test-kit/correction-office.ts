@@ -28,6 +28,9 @@ const holderOfOffice: Readonly<Record<string, Person>> = {
 };
 const signerOfRole: Readonly<Record<string, Person>> = { ...holderOfOffice, order: judge, entitled: mother };
 
+/** The document for a correction that takes a right. */
+export const evidence = "e".repeat(64);
+
 export type ChangePart = (record: RegisterRecord, draft: ChangeDraft) => Change | readonly Change[];
 
 /** A step that can be taken on any record. In its values, `#` stands for the record's number. */
@@ -58,7 +61,7 @@ export interface TestRecord {
   lodge(action: Action): Promise<ApplicationState>;
   /** Registers the step, and resolves to its application's number. */
   take(action: Action): Promise<number>;
-  /** Files the correction, without any signature. */
+  /** Files the correction, without any signature. It adds a document if the register asks for one. */
   file(correction: Correction): Promise<ApplicationState>;
   /** Registers the correction, and resolves to its application's number. */
   correct(correction: Correction): Promise<number>;
@@ -80,13 +83,13 @@ export interface CorrectionOffice extends County {
 export async function openCorrectionOffice(
   t: TestContext,
   registers: readonly string[],
-  { isOnLedger = false, data = temporaryFolder(t) } = {},
+  { isOnLedger = false, data = temporaryFolder(t), clock = Date.now } = {},
 ): Promise<CorrectionOffice> {
   const ledger = isOnLedger && {
     anchoring: [localLedger({ folder: join(data, "ledger") })],
     ledgerRegisters: ["land"],
   };
-  const server = await startTestServer(t, { data, registers: [...registers], ...ledger });
+  const server = await startTestServer(t, { data, clock, registers: [...registers], ...ledger });
   if (isOnLedger) await awaitLedger(server.url);
 
   const office = correctionOfficeAt(server);
@@ -151,8 +154,12 @@ function correctionOfficeAt(server: TestServer): CorrectionOffice {
       const request = { change: numbered(changes), names: draft.values, set: numbered(set) };
       return county.apply({ about: [register, number, step], ...request }, by);
     };
-    const file: TestRecord["file"] = (correction) =>
-      admin.correctMistake(register, number, { reason: "Entered by mistake.", ...numbered(correction) });
+    const file: TestRecord["file"] = async (correction) => {
+      const request = { reason: "Entered by mistake.", ...numbered(correction) };
+      const state = await admin.correctMistake(register, number, request);
+      if (state.reason !== "INSTRUMENT") return state;
+      return admin.correctMistake(register, number, { ...request, documents: [evidence] });
+    };
     const correct: TestRecord["correct"] = async (correction) => complete(register, await file(correction), []);
 
     return {

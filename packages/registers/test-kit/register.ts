@@ -76,6 +76,8 @@ export interface RegisterStage {
   readonly senior: Person;
   readonly surveyor: Person;
   readonly judge: Person;
+  /** Confirms a change that takes a right from a holder who has not signed, so that it needs no notice period. */
+  readonly conveyancer: Person;
   /** Imports the title, and replaces the owner's name by their key. */
   ownTitle(number: string, owner: Person, name?: string): Promise<void>;
   /** Lodges a step for the record's current version. The first person applies, and the others approve. */
@@ -138,7 +140,8 @@ export async function fillOffices(
   const officer = createPerson();
   const senior = createPerson();
   const surveyor = createPerson();
-  const offices = { officer: [officer], senior: [senior], surveyor: [surveyor], court: [judge] };
+  const conveyancer = createPerson();
+  const offices = { officer: [officer], senior: [senior], surveyor: [surveyor], court: [judge], conveyancer: [conveyancer] };
   const parties = Object.entries(offices).map(([office, people]) => [office, people.map(({ party }) => party)]);
   await administrator.proposeOfficials("land", Object.fromEntries(parties));
 
@@ -169,6 +172,7 @@ export async function fillOffices(
     senior,
     surveyor,
     judge,
+    conveyancer,
     apply,
     approve,
     async ownTitle(number, owner, name = "A. Moreau") {
@@ -176,7 +180,8 @@ export async function fillOffices(
       const [holder] = (await anybody.record("land", number)).holders;
       const from = { party: holder?.party ?? "" };
       const change: Change[] = [{ verb: "move", from, to: { party: owner.party }, share: [1, 1] }];
-      const { state, message } = await apply({ record: number, name: "identify", change }, owner, officer, senior);
+      const asked = { record: number, name: "identify", change };
+      const { state, message } = await apply(asked, owner, conveyancer, officer, senior);
       if (state !== "registered") throw new Error(`the owner of ${number} was not identified: ${message}`);
     },
   };

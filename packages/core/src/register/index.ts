@@ -81,10 +81,19 @@ export { isRepresented, mayNameTaker, representingOffices } from "./representati
 export { liftedBy, listMissing, type Missing } from "./required-approvals.ts";
 export { appoint, newVersion, parseRules, withNames } from "./rule-file.ts";
 export { birthRules, courtOrderRules, landRules, shippedRules } from "./rules/shipped-rules.ts";
-export { type Decision, type DecisionInput, decide, objectionMessage, type Preview, preview } from "./rules-engine.ts";
+export {
+  type Decision,
+  type DecisionInput,
+  decide,
+  evaluateStep,
+  objectionMessage,
+  type Preview,
+  preview,
+} from "./rules-engine.ts";
 export { withAdditions } from "./rules-update.ts";
 export { hidesLink } from "./sealing.ts";
 export type { Share } from "./share.ts";
+export type { AppliedStep } from "./step-outcome.ts";
 export { recordsOf } from "./step-priority.ts";
 export { describeVacancies, findVacancies, locksItself, stepsToEnd } from "./unapprovable-steps.ts";
 export { coversDecisions, type Grants, isGranted, isPartlyGranted, isPublicRegister, type Part } from "./visibility.ts";

@@ -55,6 +55,7 @@ import {
   advanceInIsolation,
   approveAsNotary,
   reevaluateAfter,
+  reevaluatePending,
   reevaluateWaiting,
 } from "./advance-application.ts";
 import { assignNumbers } from "./assign-numbers.ts";
@@ -64,6 +65,7 @@ import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { withAnswer } from "./questions.ts";
 import { checkNotRemoved } from "./removed-signers.ts";
 import { evictUnlisted, withSignature } from "./stranger-applications.ts";
+import { redoesWholeImport } from "./takings/whole-import.ts";
 
 /** How long the last signer waits for the ledger; after that the application is reported as in progress. */
 const ledgerTimeoutMs = 3000;
@@ -233,7 +235,11 @@ export async function approveApplication(
     const current = await requireUndecided(tx, register, number);
     if (stepHashOf(current) !== stepHashOf(pendingApplication)) throw outdatedSignatureError(number, party);
     const application = await withAnswer(tx, current, party, answer);
-    return advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
+    const advanced = await advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
+    // The other corrections of the import have waited for this approval.
+    const isApproved = ["registered", "submitted"].includes(advanced.application.state);
+    if (isApproved && (await redoesWholeImport(tx, rules, step))) await reevaluatePending(tx, register);
+    return advanced;
   }, step);
   if (outcome.application.state === "submitted") {
     await context.ledgers.idle(ledgerTimeoutMs);

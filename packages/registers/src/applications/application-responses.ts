@@ -29,6 +29,7 @@ import { canDecide } from "./describe-application.ts";
 import { createEvaluator } from "./evaluator.ts";
 import { keepInQueue } from "./overtaken.ts";
 import { dropIfUnlisted, isSignedByKnownParty, readKnownParties } from "./stranger-applications.ts";
+import { findTaking, takingObjectionMessage } from "./takings/guard-taking.ts";
 
 export interface SignedResponse {
   readonly reason: string;
@@ -210,7 +211,7 @@ async function checkMayWithdraw(
 /**
  * A registrar dismisses an objection as unfounded or resolved.
  * @param logAction called first; the change is made only after it resolves
- * @throws NOT_FOUND, CONFLICT_EXISTS
+ * @throws NOT_FOUND, CONFLICT_EXISTS, POLICY_FORBIDDEN if only the notice period guards a right
  */
 export function dismissObjection(
   context: RegisterContext,
@@ -227,6 +228,9 @@ export function dismissObjection(
     const objection = await findObjection(tx, application, party);
     if (objection === undefined)
       throw new AttestryError("NOT_FOUND", `Application ${number} has no objection signed with that key.`);
+    // Otherwise the officials who take a right could also silence its holder.
+    if (await takesUnconfirmedRight(tx, application))
+      throw new AttestryError("POLICY_FORBIDDEN", takingObjectionMessage);
     await logAction();
     await tx.putObjection({ ...objection, settled: reason });
     return advanceApplication(tx, application);
@@ -240,17 +244,28 @@ export function dismissObjection(
  */
 async function checkMayObject(
   context: ReadContext,
-  { register, step }: RegisterApplication,
+  application: RegisterApplication,
   party: RegisterParty,
 ): Promise<void> {
+  const { register, step } = application;
   const { rules } = context.ruleBook.current(register);
   const { notice: noticeDays = 0 } = rules.steps[step.name] ?? {};
   const records = await readRecordsForRights(context, rules, step);
   const parties = records.flatMap((record) => [...partiesOn(record)]);
   if (noticeDays > 0 || parties.includes(party)) return;
-  if (parties.some(isByName) && isPublicRegister(rules)) return;
+  if (isPublicRegister(rules) && (parties.some(isByName) || (await takesUnconfirmedRight(context, application))))
+    return;
   const message = "Only someone with a right in the record can object to this change. Write to the registrar instead.";
   throw new AttestryError("POLICY_FORBIDDEN", message);
+}
+
+async function takesUnconfirmedRight(context: ReadContext, application: RegisterApplication): Promise<boolean> {
+  const { rules } = context.ruleBook.current(application.register);
+  const input = await createEvaluator(context, rules).buildDecisionInput(
+    application.step,
+    toApprovalInput(application),
+  );
+  return (await findTaking(context, input))?.isConfirmed === false;
 }
 
 async function findObjection(

@@ -36,6 +36,7 @@ import { type ApprovalInput, allSignersOf } from "./approvals.ts";
 import { findRevivalRefusal } from "./canceled-records.ts";
 import { findCorrectionRefusal, findMissingConsent, lacksSecondOfficial } from "./correction-safeguards.ts";
 import { listOrdersOn } from "./orders-in-force.ts";
+import { guardTaking } from "./takings/guard-taking.ts";
 
 /**
  * Asks the rules engine about steps. It caches records on first read, and `decide` updates that cache, so that a batch
@@ -220,7 +221,8 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     const input = { ...fullInput, rules };
     const byRules = decide(input);
     const mayWait = isUnsigned(byRules) && (isQueued || hasStanding(fullInput));
-    const decision = await withSafeguards(input, (mayWait && decideWaitForOthers(input)) || byRules);
+    const asCorrection = await withSafeguards(input, (mayWait && decideWaitForOthers(input)) || byRules);
+    const decision = await guardTaking(context, input, asCorrection);
 
     const competingNumber = decision.decision === "register" ? await findCompetingApplication(input.step) : undefined;
     if (competingNumber !== undefined) {

@@ -7,7 +7,7 @@ import { AttestryError, isAttestryError, tidyText } from "@attestry/core";
 import type { CanceledImport, FiledCorrections } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import { parseStepMeaning } from "@attestry/core/internal/register";
-import type { RecordState, Step } from "@attestry/core/register";
+import type { Hash, RecordState, Step } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import { applyAsNotary, requireApplication } from "../applications/application-actions.ts";
 import { createEvaluator, isUnsigned } from "../applications/evaluator.ts";
@@ -27,6 +27,8 @@ export interface SetRequest {
   /** The set to join. */
   readonly with?: number | undefined;
   readonly dryRun?: boolean | undefined;
+  /** The hash of the table that the set cancels, or that has the right values. */
+  readonly table: Hash | undefined;
 }
 
 export interface SetMember {
@@ -103,7 +105,7 @@ async function fileMember(
 
   const draft = createChangeDraft(tidyText);
   const wanted = await member.findWanted(tx, mistaken, draft);
-  const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set }, draft);
+  const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set, table: request.table }, draft);
   if (pending !== undefined) {
     if (await hasSameEffect(tx, pending, step, draft)) return "pending";
     throw pendingError(pending);

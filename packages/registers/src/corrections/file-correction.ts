@@ -20,6 +20,7 @@ import {
 } from "@attestry/core/internal/register";
 import {
   type Change,
+  type Hash,
   hashesIn,
   isByName,
   partiesIn,
@@ -83,7 +84,7 @@ export async function findMistakenStep(
       `The rules of "${register}" do not allow corrections yet. Its officers can approve the template's new rules.`,
     );
   if (tidyText(reason) === "") throw correctionError("reason", "A correction needs a reason.");
-  if (cancel && Object.keys(rightValues).length > 0)
+  if (cancel && Object.keys(rightValues).some((name) => name !== "documents"))
     throw correctionError("value", "Either cancel the entry or give the right values, but not both.");
 
   const record = withoutExpiredEntries(await requireRecord(tx, register, number), tx.now());
@@ -105,11 +106,17 @@ export async function findMistakenStep(
   return { rules, record, history, step };
 }
 
+interface SetMembership {
+  readonly set?: number;
+  /** The document for a correction that takes a right: the right table, or the one whose import is canceled. */
+  readonly table?: Hash | undefined;
+}
+
 export async function draftCorrection(
   tx: WriteLock,
   { rules, record, history }: MistakenStep,
   wanted: RecordState,
-  { application, reason, cancel = false, documents = [], set = 0 }: MistakeCorrection & { readonly set?: number },
+  { application, reason, cancel = false, documents = [], set = 0, table }: MistakeCorrection & SetMembership,
   draft: ChangeDraft,
 ): Promise<Step> {
   const at = { number: await tx.nextApplicationNumber(record.register), time: tx.now() };
@@ -131,7 +138,8 @@ export async function draftCorrection(
     at,
   };
   if (endsOnlyReservation(rules, record, changes)) return { ...step, name: reservationCorrectionName };
-  return affectsKeylessParty(rules, record, step) ? { ...step, name: correctionNameOf(state, true) } : step;
+  if (!affectsKeylessParty(rules, record, step)) return step;
+  return { ...step, name: correctionNameOf(state, true), instruments: step.instruments.concat(table ?? []) };
 }
 
 function listChanges(

@@ -16,7 +16,7 @@ import {
   rulesFor,
   shippedRules,
 } from "@attestry/core/register";
-import type { RuleFiles } from "./rule-files.ts";
+import type { LoggedRuleFile, RuleFiles } from "./rule-files.ts";
 import { loadTemplatesWithFormerNames } from "./templates.ts";
 
 export interface RuleFile {
@@ -32,7 +32,7 @@ export interface RuleBook {
   /** @throws NOT_FOUND when there is no such register; UNAVAILABLE_MISMATCH when its rules are not those of the log */
   current(register: string): RuleFile;
   /** All rule files that were ever in force, oldest first. */
-  history(register: string): readonly RuleFile[];
+  history(register: string): readonly LoggedRuleFile[];
   /** Whether `RuleWriter.begin` has nothing to do. @throws as `current` */
   isInitialized(register: string): boolean;
   /**
@@ -108,7 +108,7 @@ export async function loadRuleBook(
       files = await readRuleFiles(extraRegisters);
     });
 
-  function historyOf(register: string): readonly RuleFile[] {
+  function historyOf(register: string): readonly LoggedRuleFile[] {
     const history = files.get(register) ?? [];
     if (history === "damaged") throw reportMismatch(register);
     return history;

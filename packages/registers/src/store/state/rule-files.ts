@@ -13,6 +13,8 @@ export interface LoggedRuleFile {
   readonly text: string;
   /** The rule file's entry in the log. */
   readonly entryIndex: number;
+  /** When the file took effect, in seconds of Unix time. */
+  readonly time: number;
 }
 
 /** By register, oldest first; `damaged` if the text of one of the register's files is missing or changed. */
@@ -48,8 +50,10 @@ export function createRuleFileReader(
       const unreadIndexes = indexes.filter((index) => !files.has(index));
       const texts = unreadIndexes.length === 0 ? undefined : await readTexts();
       for (const entryIndex of unreadIndexes) {
-        const text = texts?.get(encodeHex((await notaryState.log.readEntry(entryIndex)).statement.digest));
-        if (text !== undefined) files.set(entryIndex, { rules: parseRules(text), text, entryIndex });
+        const { statement } = await notaryState.log.readEntry(entryIndex);
+        const text = texts?.get(encodeHex(statement.digest));
+        const time = statement.issuedAt ?? 0; // the notary dates everything that it signs
+        if (text !== undefined) files.set(entryIndex, { rules: parseRules(text), text, entryIndex, time });
       }
       if (indexes.length === 0) continue;
       registerNames.add(register);

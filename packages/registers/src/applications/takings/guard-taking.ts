@@ -1,0 +1,99 @@
+/**
+ * Two officials alone cannot take a right at once. A step that takes a right from somebody who has not signed needs a
+ * document, and then an outside signer or a notice period without objections.
+ *
+ * The server adds this to the rules of every register that has owners. No rule file can turn it off, and the audit of
+ * earlier steps does not apply it.
+ */
+
+import { parseStepMeaning } from "@attestry/core/internal/register";
+import {
+  type Decision,
+  type DecisionInput,
+  deadline,
+  evaluateStep,
+  type Missing,
+  preview,
+  type RegisterParty,
+  type Step,
+} from "@attestry/core/register";
+import type { ReadContext } from "../../store/state/register-context.ts";
+import { findDispossessed } from "./lost-rights.ts";
+import { findSettledRules, listOutsideSigners, noticeDays } from "./settled-rules.ts";
+import { redoesWholeImport } from "./whole-import.ts";
+
+/** A step that takes a right from somebody who is not asked. */
+export interface Taking {
+  readonly hasDocument: boolean;
+  /** Whether an outside signer has approved the step, or has ordered it. */
+  readonly isConfirmed: boolean;
+  /** The offices that could confirm it. */
+  readonly confirmers: readonly Missing[];
+}
+
+export const takingObjectionMessage =
+  "Somebody objects, and the change takes a right from a holder who has not signed. The objector must withdraw the objection, or an outside signer, such as a judge, must approve the change.";
+
+/** Undefined if the step is impossible, or if everybody who loses by it has approved it or must still do so. */
+export async function findTaking(context: ReadContext, input: DecisionInput): Promise<Taking | undefined> {
+  const { rules, record, step, approvals } = input;
+  const prediction = record === undefined || rules.held.length === 0 ? undefined : preview(input);
+  if (prediction?.decision !== "possible") return undefined;
+
+  const applied = evaluateStep(input);
+  const settledRules = await findSettledRules(context, rules, step);
+  const askedParties = new Set([...approvals, ...prediction.missing.flatMap(({ party }) => party ?? [])]);
+  if (findDispossessed(applied, settledRules).isSubsetOf(askedParties)) return undefined;
+  if (await followsFeed(context, step)) return undefined;
+
+  const outsiders = listOutsideSigners(rules, settledRules);
+  const signers = [...approvals, ...(applied.courtOrder?.approvals ?? [])];
+  const hasSigned = (holders: readonly RegisterParty[] = []): boolean => holders.some((one) => signers.includes(one));
+  return {
+    hasDocument: parseStepMeaning(step).documents.length > 0 || hasSigned(outsiders.get("court")),
+    isConfirmed: outsiders.values().some(hasSigned),
+    confirmers: [...outsiders.keys()].map((office) => ({ as: office === "court" ? "order" : office })),
+  };
+}
+
+/** A record that a feed has opened only repeats the agency's own system. The feed's alarms guard that record. */
+async function followsFeed({ reader, notaryParty }: ReadContext, step: Step): Promise<boolean> {
+  if (step.applicant !== notaryParty || parseStepMeaning(step).origin !== "feed") return false;
+  const [first] = await reader.readSteps(step.register, step.record);
+  return first === undefined || first.origin === "feed";
+}
+
+/** The decision, or else why the taking is refused or must wait. */
+export async function guardTaking(context: ReadContext, input: DecisionInput, decision: Decision): Promise<Decision> {
+  const { rules, step, now, objections = [] } = input;
+  const taking = await findTaking(context, input);
+  if (taking === undefined) return decision;
+
+  if (!taking.hasDocument) {
+    const message = "This change takes a right from a holder who has not signed. Add the document that it rests on.";
+    return { decision: "refuse", reason: "INSTRUMENT", message };
+  }
+  if (decision.decision === "refuse" || taking.isConfirmed) return decision;
+
+  const { confirmers } = taking;
+  if (objections.length > 0 && (decision.decision === "register" || decision.reason === "OBJECTION")) {
+    const missing = decision.decision === "wait" && decision.missing.length > 0 ? decision.missing : confirmers;
+    return { decision: "wait", reason: "OBJECTION", message: takingObjectionMessage, missing, until: undefined };
+  }
+
+  const until = deadline(step.at.time, noticeDays, rules.holidays);
+  if (decision.decision === "wait" || now >= until || (await redoesWholeImport(context, rules, step))) return decision;
+  return { decision: "wait", reason: "NOTICE", message: describeNotice(taking, input), missing: confirmers, until };
+}
+
+function describeNotice({ confirmers }: Taking, { step }: DecisionInput): string {
+  const offices = confirmers.map(({ as }) => (as === "order" ? "court" : as)).join(" or ");
+  const isInSet = parseStepMeaning(step).mistake?.set !== undefined;
+  return [
+    `This change takes a right from a holder who has not signed, so anybody may object for ${noticeDays} working days.`,
+    offices && `It is registered earlier if a ${offices} approves it.`,
+    isInSet && "An import that nobody has relied on is corrected as soon as all of its titles are approved.",
+  ]
+    .filter(Boolean)
+    .join(" ");
+}
