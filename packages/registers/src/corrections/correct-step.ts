@@ -18,7 +18,7 @@ import {
   type RecordEntry,
   type RecordState,
 } from "@attestry/core/register";
-import type { MistakenStep } from "../model/corrected-history.ts";
+import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
 import { readFieldValues, setsField } from "../records/field-values.ts";
 import { textField } from "../records/mentions.ts";
 import { findStepRule } from "../store/state/dropped-steps.ts";
@@ -86,6 +86,21 @@ function checkFieldBelongsToStep({ ruleBook }: ReadContext, mistaken: MistakenSt
 
   const laterStep = listLaterSteps(mistaken).find((candidate) => setsField(candidate, field));
   if (laterStep !== undefined) throw laterEntryError(laterStep.number, laterStep.parsedStep.name);
+
+  const source = findFieldSource(history, field);
+  if (source !== undefined && source !== step) {
+    const details = { field, application: source.number, name: source.parsedStep.name };
+    throw correctionError("value", `Application ${source.number} set "${field}". Correct that entry.`, details);
+  }
+}
+
+/** The entry that gave the field its present value. A correction counts as the entry that it corrects. */
+function findFieldSource(history: MistakenStep["history"], field: string): MistakenStep["step"] | undefined {
+  const cancellations = findCancellations(history);
+  return history
+    .filter((step) => setsField(step, field) && !cancellations.has(step.number) && !step.mistake?.isCanceled)
+    .map((step) => history.find(({ number }) => number === step.mistake?.application) ?? step)
+    .findLast((step) => !cancellations.has(step.number));
 }
 
 function checkValue(context: ReadContext, { rules, record }: MistakenStep, field: string, value: string): void {

@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { RegisterRecord, RegisterStep } from "@attestry/core/client";
-import { landRules, parseRules } from "@attestry/core/register";
+import { birthRules, landRules, parseRules } from "@attestry/core/register";
 import { createCorrectionDraft, readCorrectionDraft } from "./correction-draft.ts";
 
 const step = { name: "take-over", version: 1, application: 1 } as RegisterStep;
@@ -20,6 +20,21 @@ test("an owner who is marked as joint joins the title's joint holding", () => {
     readCorrectionDraft(initial, draft).values.holders?.map(({ joint }) => joint),
     [7, 7, 7],
   );
+});
+
+test("a birth's name is offered only on the entry that set it", () => {
+  const declaration = { name: "declare", version: 1, application: 1 } as RegisterStep;
+  const registration = { name: "register", version: 2, application: 2 } as RegisterStep;
+  const birth = {
+    ...record,
+    holders: [],
+    fields: [{ name: "name", value: "Ana" }],
+    steps: [declaration, registration],
+  } as unknown as RegisterRecord;
+  const nameOn = (entry: RegisterStep) =>
+    createCorrectionDraft(parseRules(birthRules), birth, entry, undefined).fields["name"];
+
+  assert.deepEqual([nameOn(declaration), nameOn(registration)], ["Ana", undefined]);
 });
 
 test("an added owner needs a share, and an empty row changes nothing", () => {

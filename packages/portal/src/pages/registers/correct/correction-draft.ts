@@ -66,7 +66,7 @@ export function createCorrectionDraft(
   }));
 
   // An entry that was corrected before has the id of that correction.
-  const ownSteps = record.steps.filter((one) => one === step || one.corrects?.application === step.application);
+  const ownSteps = listOwnSteps(record, step);
   const entries = record.entries
     .filter(({ id }) => ownSteps.some(({ application }) => id.startsWith(`${application}.`)))
     .map(({ id, kind, party, name = "", amount, currency, until, text }) => ({
@@ -90,11 +90,22 @@ export function createCorrectionDraft(
 
 function listFields(rules: Rules, record: RegisterRecord, step: RegisterStep, profile: Profile | undefined): string[] {
   const askedFields = Object.hasOwn(rules.steps, step.name) ? particularsOf(step.name, rules, record, profile) : [];
-  const firstFields = step.version === 1 ? record.fields.map(({ name }) => name) : [];
+  const presentFields = record.fields.map(({ name }) => name);
+  const setFields = listOwnSteps(record, step).flatMap(({ changes = [] }) => changes.map(({ role }) => role));
 
-  return [...new Set([...askedFields, ...firstFields])].filter(
+  // A value is corrected on the entry that set it, while any entry that asks for a missing value can add it.
+  const fields =
+    step.version === 1
+      ? [...askedFields, ...record.fields.map(({ name }) => name)]
+      : askedFields.filter((field) => setFields.includes(field) || !presentFields.includes(field));
+  return [...new Set(fields)].filter(
     (field) => !["outline", "geometry", rules.visibility.confidentialBy].includes(field),
   );
+}
+
+/** The step, and the corrections of it. */
+function listOwnSteps({ steps }: RegisterRecord, step: RegisterStep): RegisterStep[] {
+  return steps.filter((one) => one === step || one.corrects?.application === step.application);
 }
 
 /** Only what differs from `initial` is requested. `invalidIds` has the inputs that cannot be read. */
