@@ -112,7 +112,7 @@ await printTitle("After the lien", "Diaz", afterLien);
 
 const afterFreeze = await changeTitle(async () => {
   const order = await writeSample(`order-${number}.txt`, `Title ${number} is frozen.`);
-  const options = ["--freeze", number, "--instrument", order, "--key", keyFileOf("judge")];
+  const options = ["--freeze", number, "--instrument", order, "--key", keyFileOf("judge"), "--yes"];
   await attestry("register", "order", "land", `${number}/26`, ...options);
 });
 await printTitle("After the freeze", "Diaz", afterFreeze);

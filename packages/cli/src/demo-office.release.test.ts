@@ -93,7 +93,7 @@ test("the county's office", async (t) => {
     ] as const) {
       const { application } = await readWaitingSale(demo, door);
       assert.equal((await readWaitingSale(demo, door)).application, application);
-      const args = ["register", "approve", "land", String(application), "--key", join(demo.data, key)];
+      const args = ["register", "approve", "land", String(application), "--yes", "--key", join(demo.data, key)];
       await run([...args, "--server", demo.url, "--data", demo.data], { home });
       assert.equal((await registers.application("land", application)).state, "registered");
       assert.notEqual((await readWaitingSale(demo, door)).application, application);

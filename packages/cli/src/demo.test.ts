@@ -54,7 +54,7 @@ test("the demo makes a county, computes each chapter's verdict, and is isolated 
     assert.deepEqual((await last("video/cut?from=3")).segments.missing, [{ from: 3, to: 7 }]);
     const { record } = (await demo.ask("chapters/sale")).view;
     const [owner, thief] = [join(demo.data, "people/maria.pem"), join(demo.data, "people/insider.pem")];
-    const theft = ["--from", owner, "--to", thief, "--name", "V", "--instrument", thief, "--key", thief];
+    const theft = ["--yes", "--from", owner, "--to", thief, "--name", "V", "--instrument", thief, "--key", thief];
     const stray = await run(
       ["register", "apply", "land", record, "transfer", ...theft, "--server", demo.url, "--data", demo.data],
       { home },

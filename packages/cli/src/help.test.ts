@@ -93,7 +93,7 @@ test("a command that has its own --all option has both lengths of help", async (
   );
 
   assert.ok(listOptions(short?.stdout ?? "").includes("--all"));
-  assert.match(short?.stdout ?? "", /--help --all" for notes\.\n$/);
+  assert.match(short?.stdout ?? "", /--help --all" for all options and notes\.\n$/);
   assert.match(full?.stdout ?? "", /^Notes:/m);
 });
 

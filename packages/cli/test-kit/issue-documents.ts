@@ -12,6 +12,7 @@ import { startCertificateAuthority } from "../../platform/test-kit/certificate-a
 import { type Office, officeAt, paper, secretArea, startInstruments } from "../../registers/test-kit/counter.ts";
 import { daysAgo } from "../../registers/test-kit/vital.ts";
 import { type Json, type RunningNotary, runJson, type Scope } from "./program.ts";
+import { withYes } from "./with-yes.ts";
 
 export interface IssuedDocuments {
   /** Besides these, `gone.txt` is revoked, and `permit-pictures.pdf` is a copy of `closed.pdf` without its seal. */
@@ -40,7 +41,7 @@ export async function issueDocuments(t: Scope, { url, data }: RunningNotary, hom
     admin: { url, token: readFileSync(join(data, "admin.token"), "utf8").trim() },
     async attestry(line) {
       const env = { ATTESTRY_SERVER: url, ATTESTRY_DATA: data };
-      const { code, values, stdout, stderr } = await runJson(line.split(" "), { home, env });
+      const { code, values, stdout, stderr } = await runJson(withYes(line.split(" ")), { home, env });
       assert.equal(code, 0, `${line}: ${stdout}${stderr}`);
       return values[0];
     },

@@ -8,13 +8,7 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { type AdministratorOptions, addClientOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { parseWholeNumber, rethrowRefusalAsUsageError } from "../settings/cli-settings.ts";
 import { notaryClientOptions } from "../settings/stale-warning.ts";
-import {
-  askAboutLostRoles,
-  askAboutTheft,
-  askIfUrgent,
-  askWhichTokensStay,
-  isInteractive,
-} from "../staff/ask-about-change.ts";
+import { askAboutLostRoles, askAboutTheft, askIfUrgent, askWhichTokensStay } from "../staff/ask-about-change.ts";
 import { findMember } from "../staff/find-member.ts";
 import {
   isKeepable,
@@ -25,6 +19,7 @@ import {
   printOffices,
 } from "../staff/print-staff.ts";
 import type { Output } from "../terminal/output.ts";
+import { isInteractive } from "../terminal/prompts.ts";
 
 interface Options extends AdministratorOptions {
   readonly server?: string;

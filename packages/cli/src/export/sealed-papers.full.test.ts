@@ -36,7 +36,7 @@ test("an adoption's decree is exported only with the court's key, and leaves the
   await expectExit(0, "export out --key judge.pem");
   assert.equal(countDecrees(), 1);
   assert.match(await expectExit(2, `vault erase ${ids.adopted} --order 1 --purpose ordered`), /Add --yes/);
-  await expectExit(0, "register erase births B1 --paper all --order order --reason ordered");
+  await expectExit(0, "register erase births B1 --paper all --order order --reason ordered --yes");
   await expectExit(1, "export out");
   assert.equal(countDecrees(), 0);
 });

@@ -32,6 +32,7 @@ import { sanitize } from "../terminal/output.ts";
 import { signAndApprove, withAnswerHint } from "./approve.ts";
 import { buildChange, type ChangeOptions, type CurrentRecord } from "./build-change.ts";
 import { describeRemarks, fetchRules, findRecord, formatApplicationFor, isFullRecord } from "./describe-application.ts";
+import { describeReplacedValues } from "./describe-replaced-values.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { withNamedHolder } from "./find-holder.ts";
 import { type ApplicationDescription, describePending, formatApplication } from "./format-application.ts";
@@ -64,14 +65,14 @@ export async function runApply(target: ApplicationTarget, options: ApplyOptions,
   const pending = isFullRecord(record) ? record.applications : [];
   const notes = [
     ...formatApplication(request.draft.change, values, record).notes,
+    ...describeReplacedValues(request.draft.change, values, record),
     ...pending.map((other) => `${describePending(other)} may then need its approvals again`),
   ];
   const show = (step: Step): void => review.show({ ...describeOwnStep(request, step, values), notes });
   review.bind(hashWithoutSalts(request, values));
-  if (review.isDryRun) {
-    show(request.draft);
-    return review.finish();
-  }
+  if (!review.hasConsent) show(request.draft);
+  if (!(await review.confirm())) return review.finish();
+
   const { state, description } = await submitApplication(client, prepared, options, show);
   if (description !== undefined) {
     const exitCode = printApplication(state, output, description);

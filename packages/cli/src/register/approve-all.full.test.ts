@@ -28,11 +28,11 @@ test("a record whose dates need an answer does not hold up the rest of its set",
   await register("import", "wrong.csv");
   await register("import", "right.csv", "--correct", "Day and month were swapped.");
 
-  const first = await register("approve", "4", "--all", "--key", "officer.pem");
+  const first = await register("approve", "4", "--yes", "--all", "--key", "officer.pem");
   assert.equal(first.code, 1);
   assert.match(first.stdout, /Application 6 on M3: waiting.*\n.*under 18.*approve marriages 5 --answer TEXT/);
 
-  const { values } = await runJson(lineOf("approve", ["4", "--all", "--key", "clerk.pem"]), { home });
+  const { values } = await runJson(lineOf("approve", ["4", "--yes", "--all", "--key", "clerk.pem"]), { home });
   const [{ applications, unsigned }]: Json = values;
   assert.deepEqual(
     [applications.map(({ record, state }: Json) => `${record} ${state}`), unsigned.map(({ code }: Json) => code)],
@@ -40,5 +40,5 @@ test("a record whose dates need an answer does not hold up the rest of its set",
   );
 
   const answer = ["--answer", "The parents consented.", "--key", "officer.pem"];
-  assert.equal((await register("approve", "5", ...answer)).code, 0);
+  assert.equal((await register("approve", "5", "--yes", ...answer)).code, 0);
 });

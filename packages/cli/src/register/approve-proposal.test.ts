@@ -37,11 +37,12 @@ test("an officer's approval of rules", async (t) => {
       [harmful, { rules: (text) => text.replace('"land"', '"boats"') }, /the rules of "boats"/],
     ];
     for (const [proposal, lies, message] of cases)
-      assert.match((await approve(proposal, await startRulesStandIn(t, url, lies))).stderr, message);
+      assert.match((await approve(proposal, await startRulesStandIn(t, url, lies), " --yes")).stderr, message);
+    assert.match((await approve(harmless, url)).stderr, /Nothing was signed. A script needs --yes/);
     assert.equal(await countApprovals(), 0);
     assert.match(
       (await attestry(`register rules land --update --dry-run --server ${url}`)).stderr,
-      /goes with --approve/,
+      /go with --approve/,
     );
   });
 
@@ -52,7 +53,7 @@ test("an officer's approval of rules", async (t) => {
     assert.equal(readFileSync(join(home, "next.json"), "utf8"), harmful.text);
     assert.equal(await countApprovals(), 0);
     const [, command = ""] = /attestry (.*)\n$/.exec(stdout) ?? [];
-    assert.match(command, new RegExp(`--approve ${harmful.id.slice(0, 32)} `));
+    assert.match(command, new RegExp(`--expect ${harmful.id}$`));
     assert.equal((await attestry(command)).code, 0);
     assert.equal((await admin.approveRules("land", harmful.id, await senior.sign(harmful.id))).proposal, undefined);
   });

@@ -6,31 +6,29 @@ import {
   createPreviousRulesFetcher,
   findOwnVersion,
   findProposal,
-  formatProposalId,
   type ParsedProposal,
   parseProposal,
   parseRulesOf,
   wrongRulesError,
 } from "@attestry/core/internal/proposal";
 import { partyOf, signApproval } from "@attestry/core/register";
-import type { Command } from "commander";
 import type { ExitCode } from "../command.ts";
 import { writeFileAtomic } from "../files/write-file.ts";
 import { dataFolder, serverUrl } from "../settings/cli-settings.ts";
 import { contactNotary } from "../settings/contact-notary.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
-import { repeatCommand } from "../terminal/repeat-command.ts";
+import { sanitize } from "../terminal/output.ts";
 import { loadSigner, type ReadingOptions } from "./party-session.ts";
 import { printDescription, printProposal, withoutText } from "./print-proposal.ts";
 import { createReaderClient } from "./register-client.ts";
+import type { Review } from "./review.ts";
 
 export async function approveProposal(
-  command: Command,
-  output: Output,
   register: string,
   id: string,
+  options: ReadingOptions & { readonly out?: string | undefined },
+  review: Review,
 ): Promise<ExitCode> {
-  const options = command.opts<ReadingOptions & { readonly dryRun?: boolean; readonly out?: string }>();
+  const { output } = review;
   const url = serverUrl(options.server);
   const client = createReaderClient(options);
   const { text } = await client.rules(register);
@@ -41,27 +39,22 @@ export async function approveProposal(
   const { status } = await contactNotary(url, dataFolder(options.data));
   await checkRulesLogged({ url }, status, previous);
 
-  const verb = options.dryRun ? "would approve" : "approve";
+  review.bind(proposal.id);
+  const verb = review.hasConsent ? "approve" : "would approve";
   output.line(`You ${verb} version ${proposal.version} of the rules of ${sanitize(register)}:`);
   printDescription(proposal, output);
-  const signer = options.dryRun && options.key === undefined ? undefined : await loadSigner(options, output);
+  const signer = review.isDryRun && options.key === undefined ? undefined : await loadSigner(options, output);
   const ownVersion =
     signer && (await findOwnVersion(previous, partyOf(signer.publicKey), createPreviousRulesFetcher({ url })));
   output.line(describeBasis(previous.version, ownVersion));
   const shown = { id: proposal.id, description: proposal.description, comparedWith: previous.version, ownVersion };
 
-  if (options.dryRun || signer === undefined) {
-    if (options.out !== undefined) writeFileAtomic(options.out, encodeUtf8(proposal.text));
-    const next = repeatCommand(command, {
-      args: [register, "--approve", formatProposalId(proposal.id)],
-      omitted: ["approve", "out"],
-    });
+  if (review.isDryRun && options.out !== undefined) writeFileAtomic(options.out, encodeUtf8(proposal.text));
+  if (!(await review.confirm()) || signer === undefined) {
     const { version, hash } = previous;
-    output.printJson({ register, version, hash, proposal: withoutText(proposal), shown, command: next });
-    output.line("Nothing was signed. To sign exactly this, run:");
-    output.line(`  ${next}`);
-    return 0;
+    return review.finish({ register, version, hash, proposal: withoutText(proposal), shown });
   }
+
   const change = await client.approveRules(register, proposal.id, await signApproval(proposal.id, signer));
   const { version, hash } = parseRulesOf(register, change.inForce.text);
   const pending = change.proposal && parseProposal(change.proposal, change.inForce.text);

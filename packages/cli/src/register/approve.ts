@@ -36,9 +36,9 @@ export async function approveApplication(
   checkEffectMatches(application, described.ledgerEffect);
   review.bind(stepOf(application).hash);
   showApproval(described, review, options.lift);
-  const state = review.isDryRun
-    ? application
-    : await signAndApprove(client, application, signer, options).catch(withAnswerHint(application));
+  const state = (await review.confirm())
+    ? await signAndApprove(client, application, signer, options).catch(withAnswerHint(application))
+    : application;
   const exitCode = printApplication(state, output, description);
   review.printCommand();
   return exitCode;

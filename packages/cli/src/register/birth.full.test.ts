@@ -6,12 +6,15 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { daysAgo } from "../../../registers/test-kit/vital.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 
 test("a declared birth stays on the work list until it is registered, and its parent can order the certificate", async (t) => {
   const [home, office] = [temporaryHome(t), temporaryHome(t)];
   const { url, data } = await startNotary(t, office, ["--no-ledger"]);
   const as = async (who: string, ...words: string[]): Promise<string> => {
-    const { stdout, stderr } = await run(["register", ...words, "--key", `${who}.pem`, "--server", url], { home });
+    const { stdout, stderr } = await run(withYes(["register", ...words, "--key", `${who}.pem`, "--server", url]), {
+      home,
+    });
     return stdout + stderr;
   };
   for (const name of ["clerk", "officer", "mother", "stranger"])
@@ -50,4 +53,9 @@ test("a declared birth stays on the work list until it is registered, and its pa
     await as("officer", "work", "births"),
     /^Unanswered request: correction.* NUMBER correct .*refuse-correction.*\n +B1.*\n +Application \d: "It is Díaz."/m,
   );
+
+  const correctName = ["--set", "name=Ana Díaz", "--reason", "Typo.", ...admin];
+  const onRegistration = await run(["register", "correct", "births", "B1", "2", ...correctName], { home });
+  assert.match(onRegistration.stderr, /Application 1 set "name"\. Correct that entry\./);
+  assert.equal((await run(["register", "correct", "births", "B1", "1", ...correctName], { home })).code, 0);
 });

@@ -6,6 +6,7 @@ import { test } from "node:test";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
 import { type Json, run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 
 const people = ["officer", "senior", "surveyor", "clerk", "bank", "buyer"];
 const table = `number,holder,share,parcel,area,address,entry,lender
@@ -30,11 +31,11 @@ for (const [where, args] of [
     const notary = await startNotary(t, home, args);
     const at = ["--server", notary.url, "--data", notary.data];
     const text = async (...words: string[]): Promise<string> => {
-      const { stdout, stderr } = await run(["register", ...words, ...at], { home });
+      const { stdout, stderr } = await run(withYes(["register", ...words, ...at]), { home });
       return stdout + stderr;
     };
     const json = async (...words: string[]): Promise<Json> => {
-      const { values, stderr } = await runJson(["register", ...words, ...at], { home });
+      const { values, stderr } = await runJson(withYes(["register", ...words, ...at]), { home });
       return values.at(-1) ?? assert.fail(stderr);
     };
     const approve = async ({ application }: Json, ...names: string[]): Promise<void> => {

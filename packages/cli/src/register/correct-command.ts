@@ -35,14 +35,16 @@ export function addCorrect(parent: Command): void {
     new Option("--cancel", "the entry should not have been made; for the first entry, cancels the record").conflicts([
       "set",
       "name",
-      "instrument",
     ]),
   );
   command.option("--whole-import", "with --cancel: cancels every record that was imported from the same file");
   command.option("--dry-run", "with --whole-import: file nothing; count the records, and list those that are refused");
   command.option("--set <field=value...>", "a field's right value; an empty value removes the field");
   command.option("--name <old=new...>", "the right spelling of the name of somebody on the record");
-  command.option("--instrument <file...>", "the right documents, which replace all of the entry's");
+  command.option(
+    "--instrument <file...>",
+    "the right documents, which replace all of the entry's; with --cancel, the evidence",
+  );
   addExamplesHelp(command, {
     "attestry register correct land 4711 17 --name 'Ana Vraga=Ana Varga' --reason 'mistyped from the deed'":
       "corrects an owner's name",
@@ -67,6 +69,7 @@ async function fileCorrection(
       "USAGE",
       "--whole-import needs --cancel. To correct an import, run attestry register import with --correct.",
     );
+  if (wholeImport && instrument.length > 0) throw new AttestryError("USAGE", "--whole-import takes no --instrument.");
   if (dryRun && !wholeImport) throw new AttestryError("USAGE", "--dry-run needs --cancel and --whole-import.");
 
   const files = readDocuments(instrument);
@@ -78,18 +81,22 @@ async function fileCorrection(
   const rightValues = {
     fields: Object.fromEntries(set.map((text) => readPair("--set", "FIELD=VALUE", text))),
     names: Object.fromEntries(name.map((text) => readNewName(record, text))),
-    documents: files.map(({ content }) => encodeHex(sha256(content))),
   };
+  const documents = files.map(({ content }) => encodeHex(sha256(content)));
   const filed = await client.correctMistake(register, number, {
     application,
     reason,
     ...(cancel ? { cancel } : rightValues),
+    ...(documents.length > 0 && { documents }),
   });
+
+  // A correction that is refused at once is not kept, so it cannot be read again.
+  if (filed.state === "refused") return printApplication(filed, output);
 
   // Printed first, so that the user has the application's number if an upload fails.
   const { description } = await describeApplication(client, register, filed.application);
   const exitCode = printApplication(filed, output, description);
-  if (filed.state !== "refused") await storeDocuments(client, register, filed.application, files);
+  await storeDocuments(client, register, filed.application, files);
   return exitCode;
 }
 

@@ -1,17 +1,21 @@
 /** The commands of `attestry register` that export or erase data. */
 import { AttestryError, encodeHex, sha256 } from "@attestry/core";
-import { createRegisterDataClient } from "@attestry/core/client";
+import { createRegisterDataClient, type ErasureRequest } from "@attestry/core/client";
+import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
+import { quoteText } from "@attestry/core/internal/signing";
 import type { Command } from "commander";
 import { type ExitCode, setAction } from "../command.ts";
 import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { addOptions, type OptionsOf, required } from "../option-table.ts";
 import { addAdministratorOptions, requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkText, readBytes, serverUrl } from "../settings/cli-settings.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
+import { sanitize } from "../terminal/output.ts";
 import { paperCopiesNote } from "../vault/vault-records.ts";
 import { type CredentialOptions, discloseParts, makeCredential } from "./credential-commands.ts";
 import { exportTable, type RegisterExportOptions } from "./export-table.ts";
-import { addRecordCommand, addRegisterOptions, type RegisterOptions } from "./register-client.ts";
+import { formatIdentifyingFields } from "./format-application.ts";
+import { addRecordCommand, addRegisterOptions, createRoleClient, type RegisterOptions } from "./register-client.ts";
+import { addReviewOptions, combineHashes, createReview, type Review, type ReviewItem } from "./review.ts";
 
 const eraseFlags = {
   "--order <file>": required("the order; its thumbprint is logged"),
@@ -96,20 +100,23 @@ export function addDataCommands(command: Command): void {
       "with the role custodian.",
   );
   addOptions(eraseCommand, eraseFlags);
+  addReviewOptions(eraseCommand, "erase");
   addExamplesHelp(eraseCommand, {
-    'attestry register erase births B17 --order order.pdf --reason "order 26-7" --all': "cannot be undone",
+    'attestry register erase births B17 --order order.pdf --reason "order 26-7" --all --dry-run':
+      "shows what would be erased, and the command that erases it",
   });
   addNotesHelp(eraseCommand, eraseNotes);
   setAction<EraseOptions>(eraseCommand, ({ output }, options, register, number) =>
-    eraseValues([register as string, number as string], options, output),
+    eraseValues([register as string, number as string], options, createReview(eraseCommand, output, "erase")),
   );
 }
 
 async function eraseValues(
   [register, number]: readonly [string, string],
   options: EraseOptions,
-  output: Output,
+  review: Review,
 ): Promise<ExitCode> {
+  const { output } = review;
   const { field: fields, holder: holders, paper, all = false, reason } = options;
   if ([all, fields ?? holders, paper !== undefined].filter(Boolean).length !== 1)
     throw new AttestryError(
@@ -120,13 +127,22 @@ async function eraseValues(
   const tokenOptions = requiredTokenOptions(options, "a token with the role custodian");
   const client = createRegisterDataClient({ url: serverUrl(options.server), checkVersion: true, ...tokenOptions });
   const orderHash = encodeHex(sha256(readBytes(options.order)));
-  const result = await client.erase(register, number, {
+  const request = {
     order: orderHash,
     reason,
     ...(fields && { fields }),
     ...(holders && { holders }),
     ...(paper !== undefined && { paper }),
-  });
+  };
+
+  review.bind(combineHashes([register, number, JSON.stringify(request)]));
+  if (!review.hasConsent) {
+    review.show(describeErasure(register, number, request));
+    output.line(sanitize(await identifyRecord(register, number, options)));
+  }
+  if (!(await review.confirm())) return review.finish();
+
+  const result = await client.erase(register, number, request);
   output.printJson({ ...result, order: orderHash });
   const countText = `${result.erased} ${paper === undefined ? "value" : "document"}${result.erased === 1 ? "" : "s"}`;
   output.line(`Erased ${countText} of ${sanitize(number)}. Entry ${result.entryIndex} of the log records this.`);
@@ -134,4 +150,33 @@ async function eraseValues(
   output.note("Backups and extracts that were handed out may still have them.");
   output.note("Run attestry backup now: until then a restore brings them back.");
   return 0;
+}
+
+function describeErasure(register: string, number: string, request: ErasureRequest): ReviewItem {
+  const { fields = [], holders = [], paper, order, reason } = request;
+  const parts = [
+    ...fields.map((field) => `the field ${quoteText(field)}`),
+    ...holders.map((name) => `the name ${quoteText(name)}`),
+    ...(paper === undefined ? [] : [paper === "all" ? "all documents" : `the document ${paper}`]),
+  ];
+
+  return {
+    action: "permanently erase",
+    title: `from record ${number} of ${register}`,
+    changes: parts.length > 0 ? parts : ["all names and values"],
+    details: [`order: SHA-256 ${order}`, `your reason: ${quoteText(reason)}`],
+  };
+}
+
+/** Says whose record it is, so that a mistyped number is noticed. A custodian may erase a record without being able to read it. */
+async function identifyRecord(register: string, number: string, options: RegisterOptions): Promise<string> {
+  const record = await createRoleClient(options)
+    .record(register, number)
+    .catch(fallbackIf(hasCode("NOT_FOUND", "POLICY_FORBIDDEN", "UNAVAILABLE_MISMATCH"), undefined));
+  const { holders = [], fields = [] } = record ?? {};
+  const facts = [...holders.flatMap(({ name }) => name ?? []), ...formatIdentifyingFields(fields)];
+
+  return facts.length > 0
+    ? `The record has: ${facts.join("; ")}`
+    : "Your token cannot show whose record this is. Check the number against the order.";
 }

@@ -106,7 +106,14 @@ test("a person is erased on an order; the extract and the audit still pass, and 
     return rows.map(({ sealed }) => sealed as Uint8Array);
   };
   const before = values();
-  const erased = await register(home, ["erase", "land", "9101", ...order, "--holder", "eve erased"]);
+  const erase = (name: string, ...args: string[]) => ["erase", "land", "9101", ...order, "--holder", name, ...args];
+  assert.match((await register(home, erase("eve erased"))).error.message, /^Nothing was erased. A script needs --yes/);
+  const { stdout } = await run(["register", ...erase("eve erased", "--dry-run"), ...notaryArgs], { home });
+  assert.match(stdout, /^You would permanently erase: from record 9101 of land\n {2}the name "eve erased"\n/);
+  assert.match(stdout, /The record has: Eve Erased; B. Diaz\n/);
+  const expect = stdout.trim().slice(-64);
+  assert.equal((await register(home, erase("B. Diaz", "--expect", expect))).error.code, "VERIFY_DIGEST");
+  const erased = await register(home, erase("eve erased", "--expect", expect));
   assert.equal(erased.erased, 1);
   const names = (await register(home, ["show", "land", "9101"])).holders.map(({ name }: Json) => name);
   assert.deepEqual(names, [undefined, "B. Diaz"]);

@@ -19,6 +19,7 @@ import {
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { describeVacancies, findVacancies, parseRules, type Rules, type Step } from "@attestry/core/register";
 import type { CurrentRecord } from "./build-change.ts";
+import { describeReplacedValues } from "./describe-replaced-values.ts";
 import {
   type ApplicationDescription,
   describeChangesSince,
@@ -60,14 +61,19 @@ export async function describeApplication(
   });
   const record = { holders: holders.map(withName), entries: entries.map(withName) };
   const description = formatApplicationFor(rules, step, application.values, record);
-  const fields = formatIdentifyingFields(application.facts ?? (isFullRecord(storedRecord) ? storedRecord.fields : []));
+  const storedFields = application.facts ?? storedRecord.fields ?? [];
+  const fields = formatIdentifyingFields(storedFields);
   const { state, warnings = [], requests = [], affects = [] } = application;
+  const isPending = state === "received" || state === "waiting";
   // For an identification, the IDENTITY warning already explains the key that has no name.
   const isUnexplained = description.hasUnnamedParty && !warnings.some(({ code }) => code === "IDENTITY");
   const notes = [
     ...(fields.length > 0 ? [fields.join("; ")] : []),
     ...description.notes,
-    ...(state === "received" || state === "waiting" ? describeNameAccess(application, isUnexplained) : []),
+    ...(isPending
+      ? describeReplacedValues(step.change, application.values, { ...storedRecord, ...record, fields: storedFields })
+      : []),
+    ...(isPending ? describeNameAccess(application, isUnexplained) : []),
     ...requests.map(describeRequest),
     ...describeChangesSince(application, isFullRecord(storedRecord) ? storedRecord.steps : []),
     ...affects.map((other) => `${describePending(other)} will then need its approvals again`),

@@ -28,7 +28,7 @@ test("a paper stays while its case is held, and its erasure says how to find an 
   writeFileSync(join(home, "deed.pdf"), content);
   const command = (...args: string[]) => run([...args, "--server", url], { home, env: { ATTESTRY_TOKEN: token } });
   const args = ["register", "erase", "instruments", number, "--paper", "all", "--order", "order.txt"];
-  const erase = () => command(...args, "--reason", "ordered");
+  const erase = () => command(...args, "--reason", "ordered", "--yes");
 
   await vault.addCase(paper.id, "42");
   await vault.setCase("42", { isOpen: false });

@@ -1,7 +1,15 @@
 import type { ApplicationRequest, ApplicationState, RegisterRecord, RegisterValue } from "@attestry/core/client";
 import { quoteTerm, quoteText, readSignedValues } from "@attestry/core/internal/signing";
 import { formatZonedTime } from "@attestry/core/internal/time-zone";
-import { type Change, isByName, type Need, partiesIn, type RegisterParty, type Rules } from "@attestry/core/register";
+import {
+  type Change,
+  isByName,
+  type Need,
+  partiesIn,
+  type RegisterParty,
+  type Rules,
+  writeMoney,
+} from "@attestry/core/register";
 
 type MissingApproval = NonNullable<ApplicationState["missing"]>[number];
 
@@ -94,8 +102,8 @@ export function formatApplication(
   return {
     notes: [
       ...namedEntries.map(
-        ({ id, kind, party }) =>
-          `entry ${id} is the ${quoteTerm(kind)}${party === undefined ? "" : ` of ${party.slice(0, 16)}…`}`,
+        ({ id, kind, party, amount, currency }) =>
+          `entry ${id} is the ${quoteTerm(kind)}${party === undefined ? "" : ` of ${party.slice(0, 16)}…`}${amount === undefined ? "" : `, for ${writeMoney({ amount, currency })}`}`,
       ),
       ...parties.flatMap(noteOnParty),
     ],

@@ -128,10 +128,9 @@ async function identify(register: string, name: string, options: IdentifyOptions
     requests.push({ rules, record, draft: draftIdentification(rules, record, recordParties, applicantInfo) });
   }
   review.bind(combineHashes(requests.flatMap((request) => [stepHash(request.draft), ...listEffectInputs(request)])));
-  if (review.isDryRun) {
-    for (const request of requests) review.show(describeOwnStep(request, request.draft));
-    return review.finish(listing);
-  }
+  if (!review.hasConsent) for (const request of requests) review.show(describeOwnStep(request, request.draft));
+  if (!(await review.confirm())) return review.finish(listing);
+
   const documents = options.store === true ? readDocuments(instrument) : [];
   const signer = await loadSigner(options, output);
   const signerParty = partyOf(signer.publicKey);
@@ -221,7 +220,7 @@ export async function approveAll(
   }
   review.bind(combineHashes(related.map(({ application }) => stepOf(application).hash)));
   for (const described of related) showApproval(described, review);
-  if (review.isDryRun) return review.finish({ applications: related.map(({ application }) => application) });
+  if (!(await review.confirm())) return review.finish({ applications: related.map(({ application }) => application) });
   const applications: ApplicationState[] = [];
   const errors = await approveEach(related, async ({ application }) => {
     const state = await withinRate(() => signAndApprove(client, application, signer)).catch(

@@ -17,6 +17,7 @@ import { createPerson, fillOffices, type Person } from "../../../registers/test-
 import { awaitLedger } from "../../../registers/test-kit/register-sale.ts";
 import { signerOf, startTestServer } from "../../../server/test-kit/notary.ts";
 import { run, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 import { approveStep, readApplication } from "../library/index.ts";
 import { fetchRules } from "./describe-application.ts";
 
@@ -77,7 +78,9 @@ test("a signer reads a step's effect on the ledger, and signs no other", async (
   t.after(() => proxy.close().closeAllConnections());
   const proxied = { server: `http://127.0.0.1:${(proxy.address() as AddressInfo).port}`, data: temporaryHome(t), key };
   const register = (url: string, line: string) =>
-    run(["register", ...line.split(" "), "--key", "owner.pem", "--server", url, "--data", proxied.data], { home });
+    run(withYes(["register", ...line.split(" "), "--key", "owner.pem", "--server", url, "--data", proxied.data]), {
+      home,
+    });
 
   await t.test("another effect gets no signature, whatever the notary claims", async () => {
     const refused = await register(proxied.server, `approve land ${tenth.application}`);

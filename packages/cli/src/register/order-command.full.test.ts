@@ -12,6 +12,7 @@ import { signerOf, startTestServer, temporaryFolder } from "../../../server/test
 import { editAnswers } from "../../test-kit/changed/changes.ts";
 import { startChangingProxy } from "../../test-kit/changed/proxy.ts";
 import { runJson, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 
 test("one command freezes a title even on a ledger; a release ends only the freeze that it names", async (t) => {
   const [data, home] = [temporaryFolder(t), temporaryHome(t)];
@@ -68,7 +69,9 @@ test("one command freezes a title even on a ledger; a release ends only the free
     );
     const proxy = await startChangingProxy(t, url);
     const make = (number: string, ...args: string[]) =>
-      runJson(["register", "order", "land", number, ...order.slice(4), "--server", proxy.url, ...args], { home });
+      runJson(withYes(["register", "order", "land", number, ...order.slice(4), "--server", proxy.url, ...args]), {
+        home,
+      });
     function makeWithEarlierRecord(number: string, ...args: string[]) {
       const exchanges = proxy.begin({
         change: ({ target, body }) =>
@@ -101,7 +104,7 @@ test("one command freezes a title even on a ledger; a release ends only the free
   );
 
   const run = (...args: string[]) =>
-    runJson(["register", "order", "land", ...args, ...order.slice(4), "--server", url], { home });
+    runJson(withYes(["register", "order", "land", ...args, ...order.slice(4), "--server", url]), { home });
   const frozen = (count: number) =>
     eventually(
       () => registrar.record("land", "1"),

@@ -44,7 +44,7 @@ import { fetchZoneFor, parseOrderEnd } from "./parse-until.ts";
 import { connectApplicant, connectParty, connectReader, type SigningOptions } from "./party-session.ts";
 import { formatApproveCommand, printApplication } from "./print-application.ts";
 import { addRegisterOptions, addSignerOptions } from "./register-client.ts";
-import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
+import { addReviewOptions, combineHashes, createReview, type Review, type ReviewOptions } from "./review.ts";
 
 const flags = {
   "--freeze <record...>": "freezes these records",
@@ -55,7 +55,7 @@ const flags = {
   "--instrument <file...>": "the order's text; its thumbprint is logged",
 };
 
-type Options = SigningOptions & OptionsOf<typeof flags> & { readonly expect?: string };
+type Options = SigningOptions & OptionsOf<typeof flags> & ReviewOptions;
 
 const notes: readonly string[] = [
   "To release a title that was split from a frozen one, use this command, also if the court's own register froze it.",
@@ -129,7 +129,7 @@ async function runOrder(
   });
   const documentLines = instruments.map((hash) => `document: SHA-256 ${hash}`);
   review.show({ ...description, action: "make", details: [...description.details, ...stepLines, ...documentLines] });
-  if (review.isDryRun) return review.finish();
+  if (!(await review.confirm())) return review.finish();
   const steps = drafts.map((draft) => ({ step: encodeStep(draft) }));
   const approvals = [await signApproval(orderHash(order), signer)];
   const result = await client.order(register, { order, approvals, steps });
@@ -140,8 +140,8 @@ async function runOrder(
     let request = needsCourtSignature(application)
       ? requests.find(({ draft }) => draft.record === step.record)
       : undefined;
-    // Another step may have been registered meanwhile. Only `--expect` binds the record that was read before.
-    if (request !== undefined && request.draft.version !== step.version && options.expect === undefined)
+    // Another step may have been registered meanwhile. Only `--yes` alone accepts a record that was not shown.
+    if (request !== undefined && request.draft.version !== step.version && options.yes && options.expect === undefined)
       request = await readRequest(client, rules, request.draft);
     const effect = request && findRequestedEffect(step, request);
     if (effect !== undefined)
@@ -229,7 +229,7 @@ async function endOrder(
     action: "end",
     details: [...description.details, `your reason: ${quoteText(reason)}`],
   });
-  if (review.isDryRun) return review.finish(served);
+  if (!(await review.confirm())) return review.finish(served);
   const ended = await client.endOrder(register, number, { reason, approval: await signApproval(hash, signer) });
   checkAgreement(`your signature on order ${number}`, {
     hash: ended.hash === served.hash,

@@ -13,7 +13,17 @@ test("an order is not closed early, is made permanent, loses a mistaken service,
   await run(["register", "appoint", "court-orders", "clerk=clerk.pem", "judge=judge.pem", ...admin], { home });
   async function apply(who: string, step: string, ...options: string[]) {
     writeFileSync(join(home, `${step}.txt`), step);
-    const words = ["register", "apply", "court-orders", "PO-1", step, "--instrument", `${step}.txt`, ...options];
+    const words = [
+      "register",
+      "apply",
+      "court-orders",
+      "PO-1",
+      step,
+      "--yes",
+      "--instrument",
+      `${step}.txt`,
+      ...options,
+    ];
     const { code, stdout, stderr } = await run([...words, "--key", `${who}.pem`, "--server", url], { home });
     return { code, text: stdout + stderr };
   }

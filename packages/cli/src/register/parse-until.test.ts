@@ -8,6 +8,7 @@ import { createRegisterClient } from "@attestry/core/client";
 import { parseStep, partyOf } from "@attestry/core/register";
 import { signerOf, startTestServer } from "../../../server/test-kit/notary.ts";
 import { runJson, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 import { applyForStep } from "../library/register-calls.ts";
 import { parseEntryEnd, parseOrderEnd } from "./parse-until.ts";
 
@@ -48,7 +49,7 @@ test("the commands and the library sign the day in the notary's zone", async (t)
   const [until, instrument] = ["2090-01-05", [import.meta.filename]];
   async function run(...args: string[]) {
     const options = ["--until", until, "--instrument", ...instrument, "--key", "key.pem", "--server", url];
-    const { code, values, stdout } = await runJson(["register", ...args, ...options], { home });
+    const { code, values, stdout } = await runJson(withYes(["register", ...args, ...options]), { home });
     assert.equal(code, 0, stdout);
     return values[0];
   }

@@ -52,8 +52,15 @@ export function formatApproveCommand(application: ApplicationState): string {
   return `attestry register approve ${quoteWord(stepOf(application).step.register)} ${application.application}`;
 }
 
-export function printWarnings({ warnings = [] }: ApplicationState, output: Output): void {
-  for (const { message } of warnings) output.line(`  ${output.style("yellow", `Warning: ${sanitize(message)}`)}`);
+export function printWarnings({ warnings = [], officialNames = [] }: ApplicationState, output: Output): void {
+  const messages = [
+    ...officialNames.map(
+      (name) =>
+        `A party has the name of ${name}, an official of this register. Check whether that official gains by it.`,
+    ),
+    ...warnings.map(({ message }) => message),
+  ];
+  for (const message of messages) output.line(`  ${output.style("yellow", `Warning: ${sanitize(message)}`)}`);
 }
 
 /** Prints one line for each pending application, below a list of records. */

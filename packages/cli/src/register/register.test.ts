@@ -4,12 +4,13 @@ import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 
 const { suite, notary, notaryArgs } = await startSuite(["--no-ledger"]);
 
 /** Runs `attestry register …` with `--json`, as the holder of the notary's data folder. */
 async function register(home: string, ...args: string[]): Promise<Json> {
-  const { values, code, stderr } = await runJson(["register", ...args, ...notaryArgs], { home });
+  const { values, code, stderr } = await runJson(withYes(["register", ...args, ...notaryArgs]), { home });
   assert.ok(values.length > 0, stderr);
   return { ...values.at(-1), code };
 }
@@ -235,7 +236,7 @@ test("an official without a token names the co-owner who has died, and is warned
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n8951,Ben Diaz,1/2\n8951,Cleo Diaz,1/2\n");
   await register(home, "import", "land", "titles.csv");
   const withKey = ["--key", officer, "--server", notary.url];
-  const asOfficer = (...args: string[]) => run(["register", ...args, ...withKey], { home });
+  const asOfficer = (...args: string[]) => run(withYes(["register", ...args, ...withKey]), { home });
   const inherit = "apply land 8951 inherit --name Hal --share 1/4 --instrument titles.csv".split(" ");
   assert.match((await asOfficer(...inherit, "--from", "Eva Diaz")).stderr, /no holder of 8951 is called "Eva Diaz"/);
   assert.match((await asOfficer(...inherit, "--from", "Ben Diaz")).stdout, /1\/4 stays with the holder who has died/);

@@ -16,6 +16,7 @@ import { approveProposal, readProposals } from "./approve-proposal.ts";
 import type { ReadingOptions } from "./party-session.ts";
 import { printChange, printProposal, withoutText } from "./print-proposal.ts";
 import { addRegisterOptions, createReaderClient, createRoleClient } from "./register-client.ts";
+import { addReviewOptions, createReview, type ReviewOptions } from "./review.ts";
 import { formatNeeds } from "./steps-command.ts";
 
 const flags = {
@@ -23,10 +24,9 @@ const flags = {
   "--propose <file>": "propose this rule file as the next version; requires an administrator",
   "--update": "propose what this version of Attestry adds to the shipped rules; requires an administrator",
   "--approve <id>": "approve a change with your key, as the holder of a position",
-  "--dry-run": "with --approve: sign nothing; show the change, and the command that signs exactly that",
 };
 
-type RulesOptions = ReadingOptions & OptionsOf<typeof flags>;
+type RulesOptions = ReadingOptions & ReviewOptions & OptionsOf<typeof flags>;
 
 export const adminTokenDescription = "the administrator's token";
 
@@ -36,6 +36,7 @@ export function addRules(command: Command): void {
     "Shows the rules in force, who holds each position, and changes awaiting approval. A rule file for a new register creates that register.",
   );
   addOptions(rules, flags);
+  addReviewOptions(rules);
   addExamplesHelp(rules, {
     "attestry register rules land": "the rules in force, and pending changes",
     "attestry register rules land --out land.json": "the rule file, for editing",
@@ -66,8 +67,12 @@ async function changeRules(
   options: RulesOptions,
   output: Output,
 ): Promise<ExitCode> {
-  if (options.dryRun && (options.approve === undefined || options.propose !== undefined || options.update))
-    throw new AttestryError("USAGE", "--dry-run goes with --approve ID, and not with --propose or --update.");
+  const isApproval = options.approve !== undefined && options.propose === undefined && !options.update;
+  if ((options.dryRun || options.expect !== undefined) && !isApproval)
+    throw new AttestryError(
+      "USAGE",
+      "--dry-run and --expect go with --approve ID, and not with --propose or --update.",
+    );
   if (options.propose !== undefined) {
     const text = readText(options.propose);
     checkAmendable(parseRules(text), output);
@@ -78,7 +83,8 @@ async function changeRules(
     );
   }
   if (options.update === true) return proposeUpdate(register, options, output);
-  if (options.approve !== undefined) return approveProposal(command, output, register, options.approve);
+  if (options.approve !== undefined)
+    return approveProposal(register, options.approve, options, createReview(command, output));
   const client = createReaderClient(options);
   const { text } = await client.rules(register);
   const rules = parseRulesOf(register, text);

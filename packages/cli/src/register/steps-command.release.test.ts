@@ -6,6 +6,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { landRules } from "@attestry/core/register";
 import { type Json, run, runJson, startSuite, temporaryHome } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 
 const { suite, notaryArgs } = await startSuite(["--no-ledger"]);
 const home = temporaryHome(suite);
@@ -18,7 +19,7 @@ const columns = ["number", "holder", "share", "parcel", "area"].map((name) => [n
 writeFileSync(join(home, "columns.json"), JSON.stringify(Object.fromEntries(columns)));
 
 async function register(...args: string[]): Promise<Json> {
-  const { values, stderr } = await runJson(["register", ...args, ...notaryArgs], { home });
+  const { values, stderr } = await runJson(withYes(["register", ...args, ...notaryArgs]), { home });
   assert.ok(values.length > 0, stderr);
   return values.at(-1);
 }
@@ -118,7 +119,7 @@ test("a birth is declared, registered and annotated, and an applicant withdraws 
   assert.match(unknown.error.message, /no change type "marry".*declare/);
 
   const { record } = await apply(["births", "new", "notify"], ["bank"], "--assign", "--set", "sex=male");
-  const stranger = ["--notified", ...declared, "--key", "owner.pem", ...notaryArgs.slice(0, 2)];
+  const stranger = ["--yes", "--notified", ...declared, "--key", "owner.pem", ...notaryArgs.slice(0, 2)];
   const { values } = await runJson(["register", "apply", "births", record, "declare", ...stranger], { home });
   assert.equal(
     (await register("approve", "births", String(values[0].application), "--key", "surveyor.pem")).state,

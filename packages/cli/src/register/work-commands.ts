@@ -129,7 +129,7 @@ export async function sendAnswer(
     details: [...description.details, `your reason: ${quoteText(reason)}`],
     notes: application.withheld === true ? [withheldNote] : [],
   });
-  if (review.isDryRun) return review.finish(application);
+  if (!(await review.confirm())) return review.finish(application);
   const approval = await signApproval(hash, signer);
   const senders = {
     objection: () => client.object(register, number, { reason, approval }),

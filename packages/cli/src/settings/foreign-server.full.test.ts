@@ -13,6 +13,7 @@ import { startLosingProxy, type Traffic } from "../../test-kit/lost/proxy.ts";
 import { repeating, scenarios } from "../../test-kit/lost/scenarios.ts";
 import { openOffice } from "../../test-kit/lost/trial.ts";
 import { run } from "../../test-kit/program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 import * as library from "../library/index.ts";
 
 const office = await openOffice();
@@ -93,14 +94,14 @@ for (const [index, name] of [...names].entries())
       .replace(/--token-file \S+/, "")
       .split(/ +/);
     const traffic = standIn.watch();
-    const { stdout, stderr } = await run(args, { home });
+    const { stdout, stderr } = await run(withYes(args), { home });
     assertNoToken(traffic);
     if (!args.includes("--key"))
       for (const { url, headers } of traffic.requests) assert.equal(headers["x-attestry-pass"], undefined, url);
     if (traffic.requests.length > 0) return;
     // Only the withheld token may keep a command from reaching the stand-in.
     assert.ok(`${stdout}${stderr}`.includes(withheld), `It did not reach the stand-in: ${stdout}${stderr}`);
-    await run(args, { home, env: { ATTESTRY_TOKEN: token } });
+    await run(withYes(args), { home, env: { ATTESTRY_TOKEN: token } });
     assertNamedToken(traffic);
   });
 

@@ -6,6 +6,7 @@ import { type TestContext, test } from "node:test";
 import { findSamples } from "../../../core/test-kit/samples.ts";
 import { run, startNotary, temporaryHome } from "../../test-kit/program.ts";
 import { installProgram } from "../../test-kit/released-program.ts";
+import { withYes } from "../../test-kit/with-yes.ts";
 import { notarize } from "../library/index.ts";
 
 const releases = findSamples("released");
@@ -18,7 +19,7 @@ async function startRelease(t: TestContext, archive: string) {
   const where = ["--server", url, "--data", data];
 
   async function attestry(line: string, options: { readonly program?: string } = {}) {
-    const { code, stdout, stderr } = await run([...line.split(" "), ...where], { home, ...options });
+    const { code, stdout, stderr } = await run(withYes([...line.split(" "), ...where]), { home, ...options });
     return { code, text: (stdout + stderr).replace(/\s+/g, " ") };
   }
   async function succeed(line: string, options?: { readonly program?: string }): Promise<string> {

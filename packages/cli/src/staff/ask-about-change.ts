@@ -3,18 +3,7 @@ import { AttestryError } from "@attestry/core";
 import type { StaffMember } from "@attestry/core/client";
 import { describeNeed, listOfficesNeedingSuccessor } from "@attestry/core/internal/staff-client";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { canPrompt, withPrompts } from "../terminal/prompts.ts";
-
-export const isInteractive = (output: Output): boolean => canPrompt() && process.stdout.isTTY === true && !output.json;
-
-function parseYesOrNo(answer: string): boolean {
-  if (!/^(y|yes|n|no)$/i.test(answer)) throw new AttestryError("USAGE", "Answer yes or no.");
-  return /^y/i.test(answer);
-}
-
-async function ask(question: string): Promise<boolean> {
-  return parseYesOrNo(await withPrompts((prompt) => prompt(`${sanitize(question)} (yes or no)`, "", parseYesOrNo)));
-}
+import { askYesOrNo } from "../terminal/prompts.ts";
 
 const listOwnGrants = ({ givenOut }: StaffMember, ...kinds: readonly string[]): StaffMember["givenOut"] =>
   givenOut.filter(({ kind, isTakenOver }) => kinds.includes(kind) && !isTakenOver);
@@ -24,7 +13,7 @@ export async function askIfUrgent(member: StaffMember, output: Output): Promise<
   const offices = listOfficesNeedingSuccessor(member);
   if (offices.length === 0) return false;
   for (const office of offices) output.note(sanitize(describeNeed(office)));
-  if (await ask("Must their access end now, before a successor holds the position?")) return true;
+  if (await askYesOrNo("Must their access end now, before a successor holds the position?")) return true;
   throw new AttestryError("POLICY_LOCK_OUT", "Nothing was changed. Appoint a successor first: attestry staff appoint");
 }
 
@@ -33,7 +22,9 @@ export async function askWhichTokensStay(member: StaffMember): Promise<string[]>
   const keptIds: string[] = [];
   for (const { id, kind, name } of listOwnGrants(member, "token", "certificate"))
     if (
-      await ask(`Keep the ${kind} "${name}" working, for anyone who has a copy? Otherwise it is revoked permanently.`)
+      await askYesOrNo(
+        `Keep the ${kind} "${name}" working, for anyone who has a copy? Otherwise it is revoked permanently.`,
+      )
     )
       keptIds.push(id);
   return keptIds;
@@ -51,5 +42,5 @@ export async function askAboutTheft(member: StaffMember): Promise<string[] | und
     return undefined;
   const question =
     "Could the passkey have been stolen? Then their disclosure links are revoked, and you choose which tokens to revoke.";
-  return (await ask(question)) ? askWhichTokensStay(member) : undefined;
+  return (await askYesOrNo(question)) ? askWhichTokensStay(member) : undefined;
 }

@@ -1,8 +1,11 @@
 /** Prompts on the terminal for values that the options do not give. */
 import { AttestryError, isAttestryError } from "@attestry/core";
-import { sanitize } from "./output.ts";
+import { type Output, sanitize } from "./output.ts";
 
 export const canPrompt = (): boolean => process.stdin.isTTY === true && process.stderr.isTTY === true;
+
+/** Whether a person sees the output, and can answer a question about it. */
+export const isInteractive = (output: Output): boolean => canPrompt() && process.stdout.isTTY === true && !output.json;
 
 /** Prompts until `check` stops throwing. An empty line gives `defaultAnswer`. @throws USAGE at the end of the input */
 export type Prompt = (question: string, defaultAnswer: string, check: (answer: string) => unknown) => Promise<string>;
@@ -27,4 +30,13 @@ export async function withPrompts<T>(run: (prompt: Prompt) => Promise<T>): Promi
     }
   };
   return run(prompt).finally(() => terminal.close());
+}
+
+function parseYesOrNo(answer: string): boolean {
+  if (!/^(y|yes|n|no)$/i.test(answer)) throw new AttestryError("USAGE", "Answer yes or no.");
+  return /^y/i.test(answer);
+}
+
+export async function askYesOrNo(question: string): Promise<boolean> {
+  return parseYesOrNo(await withPrompts((prompt) => prompt(`${sanitize(question)} (yes or no)`, "", parseYesOrNo)));
 }

@@ -6,6 +6,7 @@ import { isAttestryError } from "@attestry/core";
 import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { type Office, openOffice } from "../lost/trial.ts";
 import { run } from "../program.ts";
+import { withYes } from "../with-yes.ts";
 import { type Change, listChanges, swapAll } from "./changes.ts";
 import { type Exchange, startChangingProxy } from "./proxy.ts";
 
@@ -107,6 +108,6 @@ async function invoke(office: Office, call: Call, server: string): Promise<Pick<
     );
   const args = [...call.run.split(/ +/), call.notary?.option ?? "--server", server, "--data", data];
   const env = call.notary === undefined ? { ATTESTRY_TOKEN: token } : {};
-  const { code, stdout, stderr } = await run(args, { home, env });
+  const { code, stdout, stderr } = await run(withYes(args), { home, env });
   return { isSuccess: code === 0, shown: stdout + stderr };
 }

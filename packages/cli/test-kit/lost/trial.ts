@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Json, run, runJson, type Scope, startSuite } from "../program.ts";
+import { withYes } from "../with-yes.ts";
 import { faults, startLosingProxy } from "./proxy.ts";
 
 /** A notary that scenarios reach directly, to prepare a trial and to see its effect. */
@@ -58,7 +59,7 @@ export async function startTrials(): Promise<(command: string, scenario: Scenari
         const { args, isDone, data = office.data, writesFolder }: Trial = trial;
         const traffic = proxy.lose(position, fault);
         const line = `${command} ${args} --server ${proxy.url} --data ${data}`;
-        const { code, values, stdout, stderr } = await runJson(line.split(/ +/), { home: office.home, env });
+        const { code, values, stdout, stderr } = await runJson(withYes(line.split(/ +/)), { home: office.home, env });
         const isWhole = code === 0 && (await isDone(values.at(-1)));
         if (traffic.lost === undefined) {
           assert.ok(isWhole && position > 0, `With no request lost, ${line} exits with ${code}: ${stdout}${stderr}`);
@@ -78,7 +79,7 @@ export async function openOffice(): Promise<Office> {
   const headers = { authorization: `Bearer ${token}` };
   const done = new Map<string, Promise<unknown>>();
   async function succeed(args: readonly string[]): Promise<Json> {
-    const { code, stdout, stderr } = await run([...args, "--json"], { home });
+    const { code, stdout, stderr } = await run(withYes([...args, "--json"]), { home });
     assert.equal(code, 0, `${args.join(" ")}: ${stdout}${stderr}`);
     return JSON.parse(stdout.trim().split("\n").at(-1) || "null");
   }

@@ -44,7 +44,7 @@ function createOldBirth(index: number): OldRecord {
 }
 
 function apply(context: DemoContext, role: CharacterRole, ...args: string[]): Promise<void> {
-  return context.runOrThrow("register", "apply", register, ...args, "--key", keyFileOf(role));
+  return context.runOrThrow("register", "apply", register, ...args, "--key", keyFileOf(role), "--yes");
 }
 
 async function adopt(context: DemoContext, number: string): Promise<void> {
@@ -69,5 +69,5 @@ async function approveNewest(context: DemoContext, role: CharacterRole): Promise
     (["waiting", "received"] as const).map((state) => client.applications(register, { state })),
   );
   const newest = Math.max(...lists.flatMap(({ applications }) => applications.map(({ application }) => application)));
-  await context.runOrThrow("register", "approve", register, String(newest), "--key", keyFileOf(role));
+  await context.runOrThrow("register", "approve", register, String(newest), "--key", keyFileOf(role), "--yes");
 }

@@ -52,7 +52,7 @@ export async function fillCourt(context: DemoContext): Promise<void> {
     "last-day": Temporal.Now.plainDateISO("UTC").add({ days: 365 }).toString(),
     text: "The respondent shall not contact the petitioner, and shall stay 500 feet away from her.",
   });
-  await context.runOrThrow("register", "apply", register, "PO-21", "serve", "--key", keyFileOf("clerk"));
+  await context.runOrThrow("register", "apply", register, "PO-21", "serve", "--key", keyFileOf("clerk"), "--yes");
 }
 
 const fileOf = (order: string): string => `files/order-${order}.pdf`;
@@ -73,5 +73,5 @@ async function signOrder(context: DemoContext, order: string, step: string, fiel
 
 /** Runs a command of `attestry register` with the judge's document. */
 function runSigned(context: DemoContext, order: string, role: CharacterRole, args: readonly string[]): Promise<void> {
-  return context.runOrThrow("register", ...args, "--instrument", fileOf(order), "--key", keyFileOf(role));
+  return context.runOrThrow("register", ...args, "--instrument", fileOf(order), "--key", keyFileOf(role), "--yes");
 }

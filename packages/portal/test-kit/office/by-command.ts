@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type Json, runJson } from "../../../cli/test-kit/program.ts";
+import { withYes } from "../../../cli/test-kit/with-yes.ts";
 import { officeAt, paper } from "../../../registers/test-kit/counter.ts";
 import type { Office } from "./office.ts";
 import type { Task, Way } from "./walker.ts";
@@ -10,7 +11,9 @@ import type { Task, Way } from "./walker.ts";
 export function byCommand({ home, server, people }: Office): Way {
   writeFileSync(join(home, "paper.txt"), "signed and sealed\n");
   async function register(...args: string[]): Promise<Json> {
-    const { code, values, stdout, stderr } = await runJson(["register", ...args, "--server", server.url], { home });
+    const { code, values, stdout, stderr } = await runJson(withYes(["register", ...args, "--server", server.url]), {
+      home,
+    });
     assert.equal(code, 0, `${args.join(" ")}\n${stdout}${stderr}`);
     return values.at(-1);
   }
