@@ -129,6 +129,7 @@ export const membersOfApplicationState = (): v.ObjectEntries => ({
     party: v.string(),
     name: v.string(),
   }))),
+  officialNames: v.optional(v.array(v.string())),
   facts: v.optional(v.array(v.object({
     name: v.string(),
     value: v.string(),
@@ -213,6 +214,7 @@ export const membersOfCourtOrder = (): v.ObjectEntries => ({
       party: v.string(),
       name: v.string(),
     }))),
+    officialNames: v.optional(v.array(v.string())),
     facts: v.optional(v.array(v.object({
       name: v.string(),
       value: v.string(),

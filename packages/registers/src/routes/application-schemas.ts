@@ -213,6 +213,11 @@ export const applicationSchema = defineResource("ApplicationState", "An applicat
       description: "The names in its records; for its parties, once an owner has signed it",
     }),
   ),
+  officialNames: Type.Optional(
+    Type.Array(Type.String(), {
+      description: "The officials who have the name or the key of one of its parties; to check before approval",
+    }),
+  ),
   facts: Type.Optional(
     Type.Array(Type.Object({ name: Type.String(), value: Type.String() }), {
       description:

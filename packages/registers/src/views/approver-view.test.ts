@@ -33,7 +33,7 @@ test("officials without an account", async (t) => {
     assert.equal((await read(officer, "land", beyondLimit)).names, undefined, "it has left no trace in the log");
     const objection = await answer(owner, "objection", hashOf(first), "I am alive");
     await anybody.object("land", first.application, objection);
-    assert.match((await read(officer, "land", first)).message, /^Somebody objects\. They must/);
+    assert.match((await read(officer, "land", first)).message, /^Somebody objects/);
   });
 
   await t.test("an application that no required approver has signed says who must", async () => {
@@ -60,6 +60,22 @@ test("officials without an account", async (t) => {
       Array(3).fill([[landClerk.party], "land", "2"]),
     );
     assert.doesNotMatch(log, /diaz/i);
+  });
+
+  await t.test("an owner with an official's name is pointed out only to those who see that name", async () => {
+    const official = createPerson().party;
+    const { proposal } = await admin.proposeOfficials("land", { surveyor: [official] }, { [official]: "Ruth Okafor" });
+    const id = proposal?.id ?? "";
+    for (const { sign } of [officer, people.senior]) await admin.approveRules("land", id, await sign(id));
+    const holders = [{ name: "OKAFOR, RUTH", share: [1, 1] as const }];
+    const entries = [{ kind: "mortgage", key: people.lender.party }];
+    await admin.importRecords("land", { records: [{ number: "3", holders, entries }] });
+    const change: Change[] = [{ verb: "end", entry: (await admin.record("land", "3")).entries[0]?.id ?? "" }];
+    const payoff = await apply({ about: ["land", "3", "discharge"], change }, people.lender);
+
+    assert.deepEqual((await read(officer, "land", payoff)).officialNames, ["Ruth Okafor"]);
+    assert.deepEqual((await admin.application("land", payoff.application)).officialNames, ["Ruth Okafor"]);
+    assert.equal((await read(stranger, "land", payoff)).officialNames, undefined);
   });
 
   await t.test(

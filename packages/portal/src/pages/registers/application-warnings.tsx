@@ -1,6 +1,7 @@
 /** Warnings to check before approving an application. */
 import type { ApplicationWarning } from "@attestry/core/client";
 import type { VNode } from "preact";
+import { Alert } from "../../parts/alert.tsx";
 import { Icon } from "../../parts/icons.tsx";
 import { Time } from "../../parts/time.tsx";
 import { recordHref } from "./register-hrefs.ts";
@@ -48,6 +49,22 @@ export function ApplicationWarnings({
             )}
           </span>
         </p>
+      ))}
+    </>
+  );
+}
+
+interface OfficialNameWarningsProps {
+  readonly terms: Terms;
+  /** The officials who have the name of a party to the application. */
+  readonly names: readonly string[] | undefined;
+}
+
+export function OfficialNameWarnings({ terms, names = [] }: OfficialNameWarningsProps): VNode {
+  return (
+    <>
+      {names.map((name) => (
+        <Alert key={name} tone="warning" isStatic text={terms.officialName(name)} />
       ))}
     </>
   );

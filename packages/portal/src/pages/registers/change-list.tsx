@@ -111,7 +111,7 @@ function ChangeLine({
       {isNameField(name) ? labels.name : formatTerm(terms.fields, name)}:{" "}
       <strong>{formatFieldValue(terms, people.valueOf(digest)) ?? labels.hidden}</strong>
       {markUnchecked(digest)}
-      {formatFormerValue(name)}
+      {change.verb === "set" && formatFormerValue(name)}
     </div>
   );
   const formatFormerValue = (field: string): string => {
@@ -120,6 +120,10 @@ function ChangeLine({
     const value = party === undefined ? formerPeople?.valueOf(digest) : formerPeople?.nameOf(party);
     return value === undefined ? "" : `, ${labels.insteadOf} ${formatFieldValue(terms, value)}`;
   };
+  const formatFormerParcels = (): string =>
+    formerPeople && recordBefore?.parcels.length
+      ? `, ${labels.insteadOf} ${formatParcels(recordBefore.parcels, language)}`
+      : "";
   const markUnchecked = (digest = ""): string =>
     people.valueOf(digest) === undefined || people.checkedValues.has(digest) ? "" : ` (${labels.unchecked})`;
   switch (change.verb) {
@@ -165,7 +169,7 @@ function ChangeLine({
       return (
         <>
           {ranks !== undefined && renderEntries(labels.ranks, ranks)}
-          {parcels !== undefined && labels.newParcels(formatParcels(parcels, language))}
+          {parcels !== undefined && labels.newParcels(formatParcels(parcels, language)) + formatFormerParcels()}
           {field !== undefined && renderField(field, digest)}
         </>
       );

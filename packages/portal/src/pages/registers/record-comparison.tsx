@@ -1,20 +1,21 @@
 /** Records before and after a step, side by side if there is room, with the differences marked. */
 
 import { parseGeometry } from "@attestry/core/internal/outline";
-import type { Preview, RecordState } from "@attestry/core/register";
+import { correctionReasonField, counterDataFields, haveSameParcels } from "@attestry/core/internal/register";
+import { isNameField, type Preview, type RecordState } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useShell } from "../../shell.ts";
 import type { DisplayContext } from "./display-context.ts";
 import { ParcelMap } from "./parcel-map.tsx";
 import { EntryList, formatParcels, HolderList } from "./record-state.tsx";
-import { formatTerm } from "./terms.ts";
+import { formatFieldValue, formatTerm } from "./terms.ts";
 
 export interface RecordComparisonProps extends DisplayContext {
   /** The records that the step changes; empty when it opens a new record from nothing. */
   readonly before: readonly RecordState[];
   /** The same records afterwards, or their successors. */
   readonly after: readonly RecordState[];
-  /** For the earlier side, if the step corrects a name. */
+  /** For the earlier side, if the step replaces a name or a value. */
   readonly formerPeople?: DisplayContext["people"] | undefined;
 }
 
@@ -33,7 +34,10 @@ export function RecordComparison({
   const hasOwners = allStates.some(({ holders }) => holders.length > 0);
   const hasNewEntries = before.length === 0 && after.some(({ entries }) => entries.length > 0);
   const areSidesEqual = new Set(allStates.map(({ state, entries }) => JSON.stringify({ state, entries }))).size === 1;
-  if (areSidesEqual && !hasOwners && !hasNewEntries && !isSuccession) return null;
+  const replacedFields = isSuccession ? [] : listReplacedFields(before[0], after[0]);
+  if (areSidesEqual && !hasOwners && !hasNewEntries && !isSuccession && replacedFields.length === 0) return null;
+
+  const hasNewLand = before[0] !== undefined && after[0] !== undefined && !haveSameParcels(before[0], after[0]);
   const renderSide = (
     heading: string,
     states: readonly RecordState[],
@@ -50,7 +54,8 @@ export function RecordComparison({
           state={state}
           comparedWith={combineRecords(otherSide)}
           badge={badge}
-          showsLand={isSuccession}
+          showsLand={isSuccession || hasNewLand || replacedFields.some(isOutline)}
+          shownFields={replacedFields.filter((field) => !isOutline(field))}
         />
       ))}
     </section>
@@ -61,6 +66,16 @@ export function RecordComparison({
       {renderSide(labels.after, after, before, labels.newBadge)}
     </div>
   );
+}
+
+const isOutline = (field: string): boolean => field === "outline" || field === "geometry";
+
+/** The fields that get another value. A party's name is shown with the party instead. */
+function listReplacedFields(before: RecordState | undefined, after: RecordState | undefined): string[] {
+  return (before?.fields ?? [])
+    .filter(({ name, digest }) => after?.fields.some((field) => field.name === name && field.digest !== digest))
+    .map(({ name }) => name)
+    .filter((name) => !isNameField(name) && name !== correctionReasonField && !counterDataFields.includes(name));
 }
 
 /** The result of a step: the changed record, or its successors if it closes. */
@@ -86,13 +101,21 @@ interface ComparedStateProps extends DisplayContext {
   readonly badge: string;
   /** Whether to show the record's number and land. */
   readonly showsLand: boolean;
+  readonly shownFields: readonly string[];
 }
 
-function ComparedState({ showsLand, ...props }: ComparedStateProps): VNode {
-  const { terms, state, comparedWith } = props;
+function ComparedState({ showsLand, shownFields, ...props }: ComparedStateProps): VNode {
+  const { terms, people, state, comparedWith } = props;
+  const fields = state.fields.filter(({ name }) => shownFields.includes(name));
   return (
     <div class="compared-records__one">
       {showsLand && <LandSummary {...props} />}
+      {fields.map(({ name, digest }) => (
+        <p key={name}>
+          {formatTerm(terms.fields, name)}:{" "}
+          <bdi>{formatFieldValue(terms, people.valueOf(digest)) ?? terms.change.hidden}</bdi>
+        </p>
+      ))}
       {state.state !== comparedWith?.state && <p>{formatTerm(terms.states, state.state)}</p>}
       {(state.holders.length > 0 || (comparedWith?.holders.length ?? 0) > 0) && <HolderList {...props} />}
       <EntryList {...props} />
@@ -100,10 +123,10 @@ function ComparedState({ showsLand, ...props }: ComparedStateProps): VNode {
   );
 }
 
-function LandSummary({ terms, people, state }: Omit<ComparedStateProps, "showsLand">): VNode {
+function LandSummary({ terms, people, state }: Omit<ComparedStateProps, "showsLand" | "shownFields">): VNode {
   const { language } = useShell();
   const { number, parcels, fields } = state;
-  const outline = fields.find(({ name }) => name === "outline" || name === "geometry");
+  const outline = fields.find(({ name }) => isOutline(name));
   return (
     <>
       <h4>{terms.change.record(number)}</h4>

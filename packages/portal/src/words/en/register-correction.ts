@@ -51,6 +51,11 @@ export const words = {
   rightDocuments: "The right documents",
   drop: "If a wrong file was attached, drop the right one here or",
   dropHint: "They replace all of the entry’s documents.",
+  cancellationDocuments: {
+    rightDocuments: "Supporting document",
+    drop: "Drop the document that shows the mistake here or",
+    dropHint: "A cancellation needs a document if it takes a right from a holder.",
+  },
   cannotStore: "This file is empty or larger than 20 MB. Remove it, and add another.",
   reason: "Reason",
   reasonHint: "It stays in the record’s history. Leave out personal details.",

@@ -29,6 +29,8 @@ export const terms = {
   /** The grounds on which somebody may act for people without a passkey. */
   grounds: { "signed paper": "a signed paper document", "power of attorney": "a power of attorney" },
   choices: {} as Names,
+  officialName: (name: string): string =>
+    `A party has the name of ${name}, an official of this register. Check whether that official gains by this change.`,
   askWhich: "A registrar can see which record that is.",
   compareCode: (code: string): string => `“Your passkey” on their own device must show ${code}.`,
   handOver: share as typeof share,

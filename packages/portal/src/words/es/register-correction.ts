@@ -53,6 +53,11 @@ export const words: typeof en = {
   rightDocuments: "Los documentos correctos",
   drop: "Si se adjuntó un archivo equivocado, suelte aquí el correcto o",
   dropHint: "Sustituyen a todos los documentos de la anotación.",
+  cancellationDocuments: {
+    rightDocuments: "Documento de respaldo",
+    drop: "Suelte aquí el documento que muestra el error o",
+    dropHint: "Una anulación necesita un documento si quita un derecho a su titular.",
+  },
   cannotStore: "Este archivo está vacío o supera los 20 MB. Quítelo y agregue otro.",
   reason: "Motivo",
   reasonHint: "Queda en el historial de la inscripción. No incluya datos personales.",

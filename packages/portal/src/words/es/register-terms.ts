@@ -25,6 +25,8 @@ export const terms: typeof en = {
   },
   grounds: { "signed paper": "un documento firmado", "power of attorney": "un poder" },
   choices: {},
+  officialName: (name) =>
+    `Una de las partes tiene el nombre de ${name}, que ocupa un cargo en este registro. Compruebe si esa persona se beneficia del cambio.`,
   askWhich: "Un registrador puede ver de qué inscripción se trata.",
   compareCode: (code) => `En su propio dispositivo, “Su llave de acceso” debe mostrar ${code}.`,
   handOver: share,

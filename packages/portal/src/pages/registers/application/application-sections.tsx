@@ -1,7 +1,7 @@
 /** Sections of an application's page: what came of it, what it changes, and how to decide on it. */
 
 import { recordStateOf } from "@attestry/core/client";
-import { isCorrectionName, isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
+import { isOwnRequestKind, opensOriginal } from "@attestry/core/internal/register";
 import { isForOthers } from "@attestry/core/register";
 import type { VNode } from "preact";
 import type { Session } from "../../../session.ts";
@@ -65,7 +65,7 @@ export function Changes({ words, applicationData, people, approvalState }: Secti
   const displayContext = { terms: words.terms, people };
   const recordBefore = record && recordStateOf(record);
   const changes = listedChangesOf(step);
-  const formerPeople = isCorrectionName(step.name) && isPending ? peopleBefore(applicationData) : undefined;
+  const formerPeople = isPending ? peopleBefore(applicationData) : undefined;
 
   return (
     <>

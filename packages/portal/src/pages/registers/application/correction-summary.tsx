@@ -34,7 +34,7 @@ export function CorrectionSummary({ words, applicationData, people }: Correction
       <h2 id="correction">{correction.heading}</h2>
       <p>
         {describeMistake(words, mistake, steps)} {cancelsRecord(step.name) && correction.cancelsRecord}{" "}
-        {documents.length > 0 && correction.replacesDocuments} {correction.keepsOriginal}
+        {documents.length > 0 && !mistake.isCanceled && correction.replacesDocuments} {correction.keepsOriginal}
       </p>
       {newState && (
         <p>

@@ -15,7 +15,7 @@ import { Time } from "../../../parts/time.tsx";
 import { fetchSession, hasPermissionIn } from "../../../session.ts";
 import { useShell } from "../../../shell.ts";
 import { useRemote } from "../../../use-remote.ts";
-import { ApplicationWarnings } from "../application-warnings.tsx";
+import { ApplicationWarnings, OfficialNameWarnings } from "../application-warnings.tsx";
 import type { ApplicationWords } from "../display-context.ts";
 import { NextAction } from "../next-action.tsx";
 import { shortCode } from "../party-name.tsx";
@@ -213,6 +213,7 @@ function FullView({ words, applicationData, headingRef, onChanged }: Application
       <CorrectionSummary words={words} applicationData={applicationData} people={people} />
       <ChangedSinceNotice words={words} applicationData={applicationData} />
       {application.state === "registered" && <RegisteredOutcome {...partProps} />}
+      <OfficialNameWarnings terms={terms} names={application.officialNames} />
       <ApplicationWarnings
         terms={terms}
         register={step.register}

@@ -11,6 +11,7 @@ import { canSignAt, readOwnPasskeys } from "../../../passkeys.ts";
 import { useShell } from "../../../shell.ts";
 import { useAction } from "../../../use-action.ts";
 import { useRemote } from "../../../use-remote.ts";
+import { OfficialNameWarnings } from "../application-warnings.tsx";
 import { ChangeList } from "../change-list.tsx";
 import type { ApplicationWords } from "../display-context.ts";
 import { recordTitleOf } from "../record-title.ts";
@@ -136,6 +137,7 @@ function RelatedApplication({ words, applicationData, shownReason }: RelatedAppl
         changes={correctionReasonOf(step, people) === shownReason ? listedChangesOf(step) : step.change}
         recordBefore={record && recordStateOf(record)}
       />
+      <OfficialNameWarnings terms={terms} names={application.officialNames} />
       <LedgerEffectNotice words={words.ledgerEffect} effect={ledgerEffect} />
     </li>
   );

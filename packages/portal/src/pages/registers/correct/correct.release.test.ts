@@ -9,7 +9,7 @@ import { run, temporaryHome } from "../../../../../cli/test-kit/program.ts";
 import { paper } from "../../../../../registers/test-kit/counter.ts";
 import { countyAt, createPeople, populate } from "../../../../../registers/test-kit/county.ts";
 import { openCourt } from "../../../../../registers/test-kit/court.ts";
-import { hashOf, passOf } from "../../../../../registers/test-kit/register.ts";
+import { createPerson, hashOf, passOf } from "../../../../../registers/test-kit/register.ts";
 import { look, openBrowser, startPortal } from "../../../../test-kit/browser.ts";
 import { attach, fill, follow, heading, press, sees } from "../../../../test-kit/office/day.ts";
 import { applicationOn, openDevice } from "../../../../test-kit/office/device.ts";
@@ -78,6 +78,35 @@ test("mistakes are corrected from a record's history", async (t) => {
     await sees(page, "Corrected by application");
     await sees(page, "Reason for the correction: Mistyped from the old book.");
     await look(page, "correct-owner-history");
+  });
+
+  await t.test("a refused parcel keeps the form, and approvers see the old parcel and an official's name", async () => {
+    const holders = [{ name: "Eve Oak", share: [1, 1] as const }];
+    await admin.importRecords("land", { records: [{ number: "4", holders, parcels: [{ number: "P4" }] }] });
+    await openForm("land", "4", "Eve Oak");
+    await fill(page, "right-parcel-0", "P1");
+    await attach(page, testFile("map.pdf", await paper("the map")));
+    await fill(page, "reason", "Mistyped from the map.");
+    await press(page, "File the correction");
+    await sees(page, "A parcel would be in two records");
+    assert.equal(await page.locator("#right-parcel-0").inputValue(), "P1");
+
+    await fill(page, "right-parcel-0", "P44");
+    await submit("Mistyped from the map.");
+    await sees(page, "P44, instead of P4");
+    const sides = await page.locator(".compared-records > section").allInnerTexts();
+    assert.deepEqual(
+      sides.map((text) => /parcel (\w+)/.exec(text)?.[1]),
+      ["P4", "P44"],
+    );
+
+    const official = createPerson().party;
+    const { proposal } = await admin.proposeOfficials("land", { clerk: [official] }, { [official]: "Eve Oak" });
+    for (const { sign } of [officer, senior])
+      await admin.approveRules("land", proposal?.id ?? "", await sign(proposal?.id ?? ""));
+    await page.reload();
+    await sees(page, "A party has the name of Eve Oak, an official of this register.");
+    await look(page, "correct-parcel-application");
   });
 
   await t.test("a right to certificates for the wrong person", async () => {

@@ -5,6 +5,7 @@ import type { Rules } from "@attestry/core/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { hashFile } from "../../../hash/hash-file.ts";
+import { Alert } from "../../../parts/alert.tsx";
 import { Button, SubmitButton } from "../../../parts/button.tsx";
 import { TextField } from "../../../parts/field.tsx";
 import { FileDrop } from "../../../parts/file-drop.tsx";
@@ -16,6 +17,7 @@ import { setPendingFiles } from "../application/pending-files.ts";
 import type { CorrectionWords } from "../display-context.ts";
 import { createRegistersClient } from "../register-client.ts";
 import { applicationHref, recordHref } from "../register-hrefs.ts";
+import { describeRefusal } from "../terms.ts";
 import { ActionChoice, type CorrectionAction } from "./action-choice.tsx";
 import { CancelImport } from "./cancel-import.tsx";
 import { createCorrectionDraft, readCorrectionDraft } from "./correction-draft.ts";
@@ -47,28 +49,34 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
   const [draft, setDraft] = useDraftState(formDraft, "values", initialValues);
   const [files, setFiles] = useDraftState<readonly File[]>(formDraft, "files", []);
   const [showsErrors, setShowsErrors] = useState(false);
-  const { busy, error, run } = useAction(formDraft);
+  const [refusal, setRefusal] = useState<string>();
+  const { busy, error, run } = useAction();
 
   const isCancellation = action === "cancel";
   const { values, invalidIds } = readCorrectionDraft(initialValues, draft);
   const lacksReason = reason.trim() === "";
-  const isComplete = !lacksReason && (isCancellation || (invalidIds.size === 0 && files.every(canStore)));
+  const takesDocuments = !isCancellation || rules.held.length > 0;
+  const rightFiles = takesDocuments ? files : [];
+  const isComplete = !lacksReason && rightFiles.every(canStore) && (isCancellation || invalidIds.size === 0);
 
   async function fileCorrection(): Promise<void> {
-    const rightFiles = isCancellation ? [] : files;
     const documents = [...new Set(await Promise.all(rightFiles.map((file) => hashFile(file))))];
-    const { application } = await createRegistersClient(session).correctMistake(register, number, {
+    const filed = await createRegistersClient(session).correctMistake(register, number, {
       application: step.application,
       reason,
-      ...(isCancellation ? { cancel: true } : { ...values, documents }),
+      ...(isCancellation ? { cancel: true } : values),
+      ...(documents.length > 0 && { documents }),
     });
+    if (filed.state === "refused") return setRefusal(describeRefusal(words.terms, filed));
 
-    setPendingFiles(register, application, rightFiles);
-    navigate(applicationHref(register, application));
+    formDraft.discard();
+    setPendingFiles(register, filed.application, rightFiles);
+    navigate(applicationHref(register, filed.application));
   }
   const submit = (event: Event): void => {
     event.preventDefault();
     setShowsErrors(true);
+    setRefusal(undefined);
     if (isComplete && !busy) void run(fileCorrection);
   };
 
@@ -91,8 +99,14 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
             invalidIds={showsErrors ? invalidIds : new Set()}
             onChange={setDraft}
           />
-          <RightDocuments words={words} files={files} onChange={setFiles} />
         </>
+      )}
+      {takesDocuments && (
+        <RightDocuments
+          words={{ ...words, ...(isCancellation && words.cancellationDocuments) }}
+          files={files}
+          onChange={setFiles}
+        />
       )}
       <TextField
         id="reason"
@@ -104,6 +118,7 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
       />
       {showsErrors && !isComplete && !lacksReason && <p role="alert">{words.checkInputs}</p>}
       {error && <CorrectionRefusal words={words} record={record} error={error} />}
+      {refusal !== undefined && <Alert tone="warning" text={refusal} />}
       <p>{words.approvers}</p>
       <SubmitButton
         variant="primary"
