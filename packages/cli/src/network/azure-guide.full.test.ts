@@ -117,10 +117,14 @@ async function startDeployedNotary(t: TestContext, { home, member, readGroup, re
   return notary;
 }
 
+/** A notary whose log awaits the members' votes asks again after up to a minute, and only then begins to anchor. */
+const firstAnchorMs = 180_000;
+
 async function awaitFirstAnchor({ follow }: Operator, url: string): Promise<void> {
   await eventually(
     () => follow(checkAnchor.replace(/https:\S+/, url)),
     (output) => /^final /m.test(output),
+    firstAnchorMs,
   );
 }
 

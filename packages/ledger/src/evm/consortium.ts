@@ -58,6 +58,9 @@ export interface Consortium {
 
 /** @throws UNAVAILABLE_LEDGER, POLICY_LEDGER */
 export async function readConsortium(contractRef: ContractRef): Promise<Consortium> {
+  // Proposals come first. One that is decided meanwhile then shows as carried out, and nobody proposes it again.
+  const proposalEvents = await readEvents(contractRef, "Proposed");
+  const proposals = await Promise.all(proposalEvents.map(({ args }) => readAnyProposal(contractRef, args.id)));
   const members = await readContract(contractRef, "getMembers", []);
   const accounts = await readContract(contractRef, "getWriters", []);
   const writers = await Promise.all(
@@ -70,8 +73,6 @@ export async function readConsortium(contractRef: ContractRef): Promise<Consorti
       return { origin: args.origin, key: { x: keyX, y: keyY }, size: Number(latestSize) };
     }),
   );
-  const proposalEvents = await readEvents(contractRef, "Proposed");
-  const proposals = await Promise.all(proposalEvents.map(({ args }) => readAnyProposal(contractRef, args.id)));
   const now = Date.now() / 1000;
   return { members, writers, logs, proposals: proposals.filter(({ deadline }) => deadline >= now) };
 }

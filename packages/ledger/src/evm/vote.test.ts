@@ -102,6 +102,22 @@ test("members who approve a proposal at the same time decide it", { timeout: 120
   assert.ok((await readConsortium(at)).members.includes(e.address));
 });
 
+test("a proposal that is decided while the consortium is read shows as carried out", async () => {
+  const at = await deploy();
+  const { id } = await proposeAction(at, a, action);
+  await approveProposal(at, b, id);
+  let deciding: Promise<unknown> | undefined;
+  const ask: typeof at.rpc.ask = async (method, parameters) => {
+    if (method === "eth_getLogs") deciding ??= approveProposal(at, c, id);
+    await deciding;
+    return at.rpc.ask(method, parameters);
+  };
+
+  const { members, proposals } = await readConsortium({ ...at, rpc: { ...at.rpc, ask } });
+
+  assert.deepEqual([members.includes(e.address), proposals], [true, []]);
+});
+
 test("members who approve a register's rules at the same time put them in force", { timeout: 120_000 }, async () => {
   const optionsOf = (account: typeof a) => ({ url, chainId, account, finality: 0 });
   const contract = await deployRegister(optionsOf(a), (await deploy()).contract);

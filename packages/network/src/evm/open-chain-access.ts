@@ -67,9 +67,10 @@ async function registerLog(
   const contractRef = await connect({ url: urls, chainId: evmSettingsOf(network.plan).chainId, contract });
   const key = keyCoordinates(log);
   if (await hasLogKey(contractRef, log.origin, key)) return { registered: true };
-  const { proposals } = await readConsortium(contractRef);
+  const { logs, proposals } = await readConsortium(contractRef);
   const isForThisLog = (candidate: { readonly origin: string; readonly key: typeof key }): boolean =>
     candidate.origin === log.origin && candidate.key.x === key.x && candidate.key.y === key.y;
+  if (logs.some(isForThisLog)) return { registered: true }; // the deciding vote has just come
   const [first, ...otherAccounts] = await loadLocalAccounts(network);
   if (first === undefined) return { registered: false };
   const pendingProposal = proposals.find(({ action }) => action?.kind === "set-log-key" && isForThisLog(action));
