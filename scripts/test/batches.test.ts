@@ -55,7 +55,7 @@ test("a file's cost is its figure in the nearest tier that is not deeper, or els
 test("saving takes the figures of files that passed, and drops those of files that are gone", () => {
   const [passing, failing] = ["scripts/test/batches.test.ts", "scripts/test/affected-tests.test.ts"];
   const durations = { quick: { [passing]: 1, [failing]: 2, "gone.test.ts": 3 }, full: { [passing]: 4 }, release: {} };
-  const result = { passed: 1, skipped: 0, isShortened: false, seconds: 99, processorSeconds: 7.04 };
+  const result = { passed: 1, skipped: 0, leftToRelease: 0, isShortened: false, seconds: 99, processorSeconds: 7.04 };
   const results = [
     { ...result, file: passing, failed: 0 },
     { ...result, file: failing, failed: 1 },

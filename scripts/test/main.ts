@@ -15,6 +15,7 @@ import { describeFile, describeRun } from "./describe-results.ts";
 import { createCostOf, readDurations, saveDurations } from "./durations.ts";
 import { listChangedFiles, withChangedDefault } from "./git-changes.ts";
 import { createMemoryFolder } from "./memory-folder.ts";
+import { findReusableResults, type Report } from "./reports.ts";
 import { type FileResult, runFiles, stopAllTestProcesses } from "./run-files.ts";
 import { buildTestEnvironment, isInTier, listTestFiles, tiers } from "./tiers.ts";
 
@@ -39,6 +40,8 @@ const config = {
   allowPositionals: true,
   options: {
     tier: { type: "string", default: "quick" },
+    // The tier whose depth the files get. The gate gives the quick files the full tier's, so that they run only once.
+    depth: { type: "string" },
     help: { type: "boolean", default: false },
     changed: { type: "string" },
     shard: { type: "string", default: "1/1" },
@@ -50,8 +53,8 @@ const config = {
     "on-disk": { type: "boolean", default: false },
     // Writes each file's result to a JSON file, also the results that `--after` took over.
     report: { type: "string" },
-    // Takes the `--report` of an earlier tier: files that ran there with no skipped or shortened test are not run
-    // again, and their results are counted.
+    // Takes the `--report` of an earlier tier: files that would try no further case are not run again, and their
+    // results are counted.
     after: { type: "string" },
     "save-durations": { type: "boolean", default: false },
     // More files at once than cores: many tests spend half of their time waiting for a disk, a block or a timer.
@@ -91,6 +94,9 @@ for (const file of missingPaths) {
 const [shard = 0, shardCount = 0] = /^(\d+)\/(\d+)$/.exec(options.shard)?.slice(1).map(Number) ?? [];
 if (missingPaths.length > 0 || !(Number(options.jobs) >= 1) || shard < 1 || shard > shardCount) exitWith(usage);
 const tier = tiers.find((name) => name === options.tier) ?? exitWith(usage);
+const depthTier = tiers.find((name) => name === (options.depth ?? tier)) ?? exitWith(usage);
+const testEnvironment = buildTestEnvironment(depthTier);
+const depth = Number(testEnvironment["ATTESTRY_TEST_RUNS"] || 1);
 const costOf = createCostOf(readDurations(), tier);
 
 function filterAffected(candidates: readonly string[], ref: string): string[] {
@@ -118,10 +124,9 @@ const selectedFiles = options.changed === undefined ? candidates : filterAffecte
 const files = shardCount === 1 ? selectedFiles : (toShards(selectedFiles, shardCount, costOf)[shard - 1] ?? []);
 if (files.length === 0 && selectedFiles.length > 0)
   exitWith(`Shard ${options.shard} has no test file. Use fewer shards.`);
-const earlierResults: FileResult[] = options.after === undefined ? [] : JSON.parse(readFileSync(options.after, "utf8"));
-const reusedResults = earlierResults.filter(
-  ({ file, skipped, isShortened }) => files.includes(file) && skipped === 0 && !isShortened,
-);
+const earlierReport: Report =
+  options.after === undefined ? { depth, results: [] } : JSON.parse(readFileSync(options.after, "utf8"));
+const reusedResults = findReusableResults(earlierReport, depth).filter(({ file }) => files.includes(file));
 const pendingFiles = files.filter((file) => !reusedResults.some((result) => result.file === file));
 const pendingBatches = toBatches(pendingFiles, costOf);
 const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((name) =>
@@ -129,7 +134,7 @@ const patterns = (["test-name-pattern", "test-skip-pattern"] as const).flatMap((
 );
 const isLongRun = requestedFiles.length === 0 && files.length > 20; // bundling takes as long as a few files
 const env = {
-  ...buildTestEnvironment(tier),
+  ...testEnvironment,
   ...(!options["on-disk"] && createMemoryFolder()),
   ...((isLongRun || options.bundle) && (await bundlePrograms())),
 };
@@ -157,7 +162,8 @@ async function runPendingBatches(): Promise<void> {
 await bundleLibraries();
 await Promise.all(Array.from({ length: Number(options.jobs) }, runPendingBatches));
 const allResults = [...reusedResults, ...results];
-if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(allResults, undefined, 1));
+const report: Report = { depth, results: allResults };
+if (options.report !== undefined) writeFileSync(options.report, JSON.stringify(report, undefined, 1));
 if (options["save-durations"]) saveDurations(tier, results);
 console.log(describeRun(results, reusedResults, performance.now() / 1000));
 process.exitCode = allResults.some(({ failed }) => failed > 0) ? 1 : 0;

@@ -66,6 +66,12 @@ test("the runner counts each file correctly, also after another file in the same
   assert.ok(results.some(({ processorSeconds }) => processorSeconds > 0));
 });
 
+test("a case that is left to the tier for releases is told from other skipped cases", async (t) => {
+  const cases = 'test("a", { skip: skipUnlessRelease() }); test("b", { skip: "why" })';
+  const [result] = await runSources(t, [`import { skipUnlessRelease } from "${runs}"; ${cases}`]);
+  assert.deepEqual([result?.skipped, result?.leftToRelease], [2, 1]);
+});
+
 test("files share a process, until one of them changes the process's state", async (t) => {
   const printing = (change: string) => `test("a", () => { console.log("process", process.pid); ${change} })`;
   const results = await runSources(t, ["", 'process.env.A = "1"', "globalThis.fetch = () => {}", ""].map(printing));

@@ -3,7 +3,7 @@ import { spawn } from "node:child_process";
 import { once } from "node:events";
 import { join } from "node:path";
 import { stripVTControlCharacters } from "node:util";
-import { shortenedNotice } from "../../packages/core/test-kit/runs.ts";
+import { releaseSkipReason, shortenedNotice } from "../../packages/core/test-kit/runs.ts";
 import { testNodeOptions } from "./tiers.ts";
 
 export interface FileResult {
@@ -12,6 +12,8 @@ export interface FileResult {
   /** At least 1 when the process failed, even if no case did. */
   readonly failed: number;
   readonly skipped: number;
+  /** How many of the skipped cases were left to the tier for releases. */
+  readonly leftToRelease: number;
   /** Whether the file ran fewer cases than it does in the tier for releases. */
   readonly isShortened: boolean;
   /** As `readProcessorSeconds` counts them; 0 if the process ended in the middle of the file. */
@@ -109,6 +111,7 @@ function readCounts(output: string, isFailed: boolean): Omit<FileResult, "file" 
     passed: countOf("pass"),
     failed: Math.max(countOf("fail") + countOf("cancelled"), isFailed ? 1 : 0),
     skipped: countOf("skipped") + countOf("todo") + countSkippedSuites(output, countOf("skipped")),
+    leftToRelease: findSkipLines(output).filter((line) => line.endsWith(releaseSkipReason)).length,
     isShortened: output.includes(shortenedNotice),
   };
 }

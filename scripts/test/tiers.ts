@@ -10,7 +10,7 @@ export type Tier = "quick" | "full" | "release";
 export const tiers: readonly Tier[] = ["quick", "full", "release"];
 
 /** The share of their cases that random tests try (`packages/core/test-kit/runs.ts`). */
-const depthByTier: Readonly<Record<Tier, string>> = { quick: "0.05", full: "0.25", release: "1" };
+const depthByTier: Readonly<Record<Tier, string>> = { quick: "0.05", full: "0.1", release: "1" };
 
 /** Node's options for a process that runs tests. */
 export const testNodeOptions: readonly string[] = [

@@ -1,10 +1,13 @@
 /**
- * How deep a test goes. `ATTESTRY_TEST_RUNS` is the depth: the runner sets it to 0.05 in `npm test`, 0.25 in
+ * How deep a test goes. `ATTESTRY_TEST_RUNS` is the depth: the runner sets it to 0.05 in `npm test`, 0.1 in
  * `npm run test:full` and 1 in `npm run test:release`.
  */
 
 /** Printed so that the user and the test runner know that the tier for releases tries more cases of this file. */
 export const shortenedNotice = "Fewer cases run here than in npm run test:release.";
+
+/** The reason of a case that is skipped below the depth of the tier for releases. */
+export const releaseSkipReason = "npm run test:release runs it";
 
 /** The test file for which the notice was printed. */
 let noticedFile: string | undefined;
@@ -51,5 +54,5 @@ export function sampleCases<Case>(cases: readonly Case[], count: number): Case[]
 
 /** The `skip` option of a costly case that runs only before a release, while the rest of its file stays in the gate. */
 export function skipUnlessRelease(): string | false {
-  return !isFullDepth() && "npm run test:release runs it";
+  return !isFullDepth() && releaseSkipReason;
 }

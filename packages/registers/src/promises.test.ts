@@ -82,7 +82,7 @@ async function tellStories(t: TestContext, run: Run): Promise<void> {
     },
     checkPromises: (world) => checkPromises(world).then(() => run.check?.(world)),
     stories,
-    maxEvents: Math.min(30, 6 + runsAtDepth(40)), // 9 in npm test, 16 in the gate
+    maxEvents: Math.min(30, 2 + runsAtDepth(140)), // 9 in npm test, 16 in the gate
   });
 }
 

@@ -60,7 +60,7 @@ const ownDisk = [tmpdir(), "/tmp"].find(isOwnDisk);
 const noOtherDisk = ownDisk === undefined && `needs ${otherDisk} as a second disk for the backup`;
 const postgres = postgresForTests();
 /** Each start and each snapshot costs a process, so `npm test` tells one story of three events. */
-const maxEvents = Math.min(12, runs(32));
+const maxEvents = Math.min(12, runs(60));
 
 /** Stops the office, does something to it, and starts it again. */
 async function whileStopped(agency: Agency, act: () => unknown): Promise<void> {

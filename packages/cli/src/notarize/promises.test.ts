@@ -435,7 +435,7 @@ const sites = [
     stories: 12,
     // Requests at the same moment are what a second server changes, and its few stories must include them.
     raceFactor: 4,
-    skip: postgres.skip ?? (runs(32) < 8 && "npm run test:full runs it"),
+    skip: postgres.skip ?? (runs(32) < 4 && "npm run test:full runs it"),
     createDatabase: async () => (await postgres.server()).createDatabase(),
   },
 ];
