@@ -170,8 +170,8 @@ test("mistakes at the counter", async (t) => {
       const number = await record(`Private ${index}`);
       const ended = change.lines && (await staff.record(register, number)).entries.map(({ id }) => id);
       await clerk.correct(number, { version: 1, note: "Private", ...change, ...(ended && { ended }) });
-      const { version } = await staff.record(register, number);
-      await assert.rejects(file(number, version - 1), /could reveal/);
+      const position = (await staff.record(register, number)).steps.findIndex(({ name }) => name === "correct-index");
+      await assert.rejects(file(number, position), /could reveal/);
     }
   });
 
