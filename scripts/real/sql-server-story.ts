@@ -24,7 +24,7 @@ const image = "mcr.microsoft.com/mssql/server:2022-latest";
 /** The test files that run on the server that ATTESTRY_TEST_SQLSERVER names. They share its database. */
 const testSuites = [
   "packages/server/src/app/databases/sqlserver-contracts.full.test.ts",
-  "packages/cli/src/backup/move.full.test.ts",
+  "packages/cli/src/backup/move.release.test.ts",
   "extensions/guard/src/commands/sql-server.full.test.ts",
 ];
 

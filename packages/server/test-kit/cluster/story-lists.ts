@@ -10,7 +10,7 @@ export const furtherStories: Readonly<Record<string, "all" | readonly string[]>>
   "packages/server/src/app/checks/watcher-checks.full.test.ts": ["devices are judged"],
   "packages/server/src/app/public-time-stamps.test.ts": ["an administrator's choice"],
   "packages/server/src/app/routes/introduction-routes.test.ts": "all",
-  "packages/server/src/app/routes/next-request.full.test.ts": "all",
+  "packages/server/src/app/routes/next-request.release.test.ts": "all",
   "packages/server/src/app/routes/routes.full.test.ts": [
     "entries are found by hash",
     "SCRAPI: the key set",
@@ -27,8 +27,8 @@ export const furtherStories: Readonly<Record<string, "all" | readonly string[]>>
   "extensions/feeds/src/server/next-request.full.test.ts": "all",
   "extensions/feeds/src/server/recorder-feed.full.test.ts": "all",
   "extensions/feeds/src/server/refusals.full.test.ts": ["what an ignored archive may hold"],
-  "extensions/feeds/src/server/surroundings.full.test.ts": ["a sender's token that is revoked"],
-  "extensions/feeds/src/server/vault/case-feed.full.test.ts": ["a camera vendor's nights"],
+  "extensions/feeds/src/server/surroundings.release.test.ts": ["a sender's token that is revoked"],
+  "extensions/feeds/src/server/vault/case-feed.release.test.ts": ["a camera vendor's nights"],
   "extensions/guard/src/server/guard-check.full.test.ts": "all",
   "packages/registers/src/alerts/alert-webhooks.full.test.ts": ["a follower is notified even if"],
   "packages/registers/src/applications/application-responses.full.test.ts": [
@@ -79,7 +79,7 @@ export const leftOutCases: Readonly<Record<string, Readonly<Record<string, strin
     "guessing is limited for the link":
       "Each notary counts the first two wrong guesses by itself, and stores only further ones.",
   },
-  "extensions/feeds/src/server/vault/case-feed.full.test.ts": {
+  "extensions/feeds/src/server/vault/case-feed.release.test.ts": {
     "a repeated night changes nothing": "It deletes a cache that only the notary which took the night has.",
   },
   "packages/server/src/features/pairing/pairing.test.ts": { "pairing again never ends": copiesFolder },
