@@ -40,6 +40,7 @@ test("a whole import", { skip: noPdfText }, async (t) => {
   const correctFile = (register: string, records: OldRecord[], dryRun = false) =>
     registrar.importRecords(register, { records, source: newSource(), dryRun, correct: { reason } });
   const listSet = async (register: string, set = 0) => (await admin.applications(register, { with: set })).applications;
+  const listReasons = async (set?: number) => (await listSet("land", set)).map((application) => application.reason);
   const faultsOf = ({ refused }: { refused: readonly { number: string; fault?: string }[] }) =>
     refused.map(({ number, fault }) => `${number} ${fault}`);
   const isCanceled = async (number: string) => isCanceledRecord((await admin.record("land", number)).steps);
@@ -92,8 +93,53 @@ test("a whole import", { skip: noPdfText }, async (t) => {
     await approveSet("land", set, [officer]);
     assert.equal(await isCanceled("A1"), false);
     await approveSet("land", set, [senior]);
+    assert.deepEqual(await listReasons(set), ["NOTICE", "NOTICE"]); // because of the mortgage, the import is in use
+    await approveSet("land", set, [clerk]);
     assert.deepEqual(await Promise.all(["A1", "A2", "A3", "A4"].map(isCanceled)), [true, false, true, false]);
     assert.equal((await registrar.cancelImport("land", "A3", { reason })).filed, 0);
+  });
+
+  await t.test("two officials redo an unused import at once, but only as a whole", async () => {
+    const numbers = ["N1", "N2", "N3"];
+    const ownedBy = (name: string) => (number: string) => title(number, { holders: [{ name, share: whole }] });
+    const listOwners = () => Promise.all(numbers.map(async (one) => (await admin.record("land", one)).holders[0]?.name));
+    const approveOne = async (number: string, set?: number) => {
+      const { application = 0 } = (await listSet("land", set)).find(({ record }) => record === number) ?? {};
+      await office.approve("land", await admin.application("land", application), officer, senior);
+    };
+    await importFile("land", ...numbers.map(ownedBy("Ana Varga")));
+
+    const single = (await correctFile("land", [ownedBy("Mal Fox")("N2")])).corrections?.set;
+    await approveSet("land", single);
+    assert.deepEqual(await listReasons(single), ["NOTICE"]);
+    await admin.refuse("land", single ?? 0, "Only one title.");
+
+    const set = (await correctFile("land", numbers.map(ownedBy("Bo Varga")))).corrections?.set;
+    for (const number of ["N1", "N3"]) await approveOne(number, set);
+    assert.deepEqual(await listOwners(), ["Ana Varga", "Ana Varga", "Ana Varga"]);
+    await approveOne("N2", set);
+    assert.deepEqual(await listOwners(), ["Bo Varga", "Bo Varga", "Bo Varga"]);
+
+    const records = [ownedBy("Mal Fox")("N2")];
+    await registrar.importRecords("land", { records, source: newSource(), correct: { reason, with: set } });
+    await approveSet("land", set);
+    assert.deepEqual(await listReasons(set), ["NOTICE"], "a title has joined a finished set");
+    for (const { application } of await listSet("land", set)) await admin.refuse("land", application, "Tried.");
+  });
+
+  await t.test("a set is not whole if a correction that was approved is refused, or a title has an extract", async () => {
+    for (const prefix of ["P", "Q"]) {
+      await importFile("land", ...[1, 2, 3].map((index) => title(prefix + index)));
+      const { set = 0 } = await registrar.cancelImport("land", `${prefix}1`, { reason });
+      const approve = async (offset: number) =>
+        office.approve("land", await admin.application("land", set + offset), officer, senior);
+
+      await approve(0);
+      await approve(1);
+      await (prefix === "P" ? admin.refuse("land", set, "Not this one.") : admin.extract("land", "Q1"));
+      assert.equal((await approve(2)).reason, "NOTICE");
+      for (const { application } of await listSet("land", set)) await admin.refuse("land", application, "Tried.");
+    }
   });
 
   await t.test("a repeated request files only what is missing, in the same set", async () => {
@@ -144,7 +190,7 @@ test("a whole import", { skip: noPdfText }, async (t) => {
     assert.deepEqual((await correctFile("land", rows)).corrections, { filed: 0, pending: 2, set: corrections?.set });
     assert.deepEqual(faultsOf(await correctFile("land", [title("D1")])), ["D1 pending"]);
 
-    await approveSet("land", corrections?.set);
+    await approveSet("land", corrections?.set, [clerk, officer, senior]); // D3 stays, so the import is not redone whole
     await assertAsImported("land", rows);
     assert.deepEqual(await admin.find("land", { holder: "Zed Vraga" }), []);
     assert.deepEqual((await admin.find("land", { holder: "Bo Varga" })).toSorted(), ["D1", "twin-D1"]);

@@ -150,10 +150,10 @@ test("two officials alone cannot take a right at once", async (t) => {
   }
 
   /** Tries each route on a title of its own, or on one that no route has changed. @returns the routes by outcome */
-  async function tryEvery(open: () => Promise<TestRecord>, signers: readonly Person[]): Promise<Map<string, Route[]>> {
+  async function tryEvery(open: () => Promise<TestRecord>, signers: readonly Person[], routes?: readonly Route[]) {
     const outcomes = new Map<string, Route[]>();
     let title = await open();
-    for (const route of await listRoutes()) {
+    for (const route of routes ?? (await listRoutes())) {
       const outcome = await attempt(title, route, signers);
       outcomes.getOrInsert(outcome, []).push(route);
       if (outcome === "registered") title = await open();
@@ -174,6 +174,8 @@ test("two officials alone cannot take a right at once", async (t) => {
     assert.deepEqual(namesOf(outcomes.get("registered")), [
       "notify: add notice",
       "reserve: add reservation",
+      "correct: add notice",
+      "correct: add reservation",
       "file-lien: add lien",
       "correction: area",
     ]);
@@ -228,7 +230,6 @@ test("two officials alone cannot take a right at once", async (t) => {
     await office.open("land", soleTitle),
     await office.open("land", soleTitle),
   ];
-  const spareTitles = await Array.fromAsync({ length: 16 }, () => office.open("land", soleTitle));
   const puppets = { clerk: createPerson(), conveyancer: createPerson(), court: createPerson(), surveyor: createPerson() };
 
   await t.test("new officials and new rules are no shortcut", async () => {
@@ -239,7 +240,9 @@ test("two officials alone cannot take a right at once", async (t) => {
     });
 
     const signers = [officer, senior, ...Object.values(puppets)];
-    const waiting = namesOf((await tryEvery(async () => spareTitles.pop() ?? assert.fail(), signers)).get("NOTICE"));
+    const takings = (await listRoutes()).filter(({ name }) => /move|close|ranks|end (mort|lien|not)|add (mort|lease)|owner/.test(name));
+    const routes = sampleCases(takings, 10).concat(takings.filter(({ name }) => /^(tidy|dealing-on-paper|carry)/.test(name)));
+    const waiting = namesOf((await tryEvery(async () => appointedAfter, signers, routes)).get("NOTICE"));
     for (const name of ["tidy: move", "tidy: add lease", "dealing-on-paper: move", "carry-out-order: move"])
       assert.ok(waiting.includes(name), `${name} is not among ${waiting}`);
   });

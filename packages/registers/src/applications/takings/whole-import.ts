@@ -77,7 +77,7 @@ async function findLastReady(context: ReadContext, set: ImportSet, start: string
   }
 }
 
-/** Whether the record belongs to another import, or is not relied on and has an approved correction in the set. */
+/** Whether the record belongs to another import, or is not relied on and is canceled or has an approved correction in the set. */
 async function isReady(context: ReadContext, set: ImportSet, record: string): Promise<boolean> {
   const { register } = set.step;
   const history = await context.reader.readSteps(register, record);
@@ -87,8 +87,7 @@ async function isReady(context: ReadContext, set: ImportSet, record: string): Pr
   const waiting = await context.reader.listWaiting(register, [record]);
   if (await isReliedOn(context, history, waiting)) return false;
 
-  const isCanceledAlready = parseStepMeaning(set.step).mistake?.isCanceled && findRecordCancellation(history);
-  if (isCanceledAlready || record === set.step.record) return true;
+  if (record === set.step.record || findRecordCancellation(history) !== undefined) return true;
   return history.some(({ mistake }) => mistake?.set === set.number) || waiting.some((one) => isApproved(set, one));
 }
 
