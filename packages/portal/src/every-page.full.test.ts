@@ -1,6 +1,7 @@
 /**
  * Walks every page with every role, by following links. The public walks on a desk and on a phone; each role of the
  * staff takes one of the two, and axe looks once at each kind of address, and at each page of a role's menu.
+ * Below the tier for releases, axe takes every third of these turns.
  * Each kind of address must also fit 320 pixels. On a sample of the staff's pages, and on all in the tier for releases,
  * the session is ended in the middle of each form. Staff then sign out, go back and reload, and nothing closed is left.
  * ATTESTRY_TEST_ALL_PAGES=1 looks at everything with every role in both sizes; ATTESTRY_TEST_SEED picks another sample.
@@ -8,7 +9,7 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { Page } from "playwright-core";
-import { skipUnlessRelease } from "../../core/test-kit/runs.ts";
+import { isFullDepth } from "../../core/test-kit/runs.ts";
 import type { Role } from "../../notary/src/access/roles.ts";
 import { checkAccessibility, checkNoSideways, checkReflow, openBrowser, screenshot } from "../test-kit/browser.ts";
 import { startBusyCounty } from "../test-kit/walk/busy-county.ts";
@@ -21,7 +22,8 @@ import { pages } from "./page-routes.ts";
 const isWhole = Boolean(process.env["ATTESTRY_TEST_ALL_PAGES"]);
 const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? 0);
 /** The forms of one in so many pages are tried. */
-const formSampleRate = isWhole || !skipUnlessRelease() ? 1 : 8;
+const formSampleRate = isWhole || isFullDepth() ? 1 : 8;
+const axeSampleRate = isWhole || isFullDepth() ? 1 : 3;
 const sizes = ["desktop", "phone"] as const;
 const staffRoles: readonly Role[] = ["registrar", "custodian", "auditor", "administrator"];
 
@@ -130,6 +132,8 @@ test("every page, with every role", async (t) => {
   const formViews = new Set<string>();
   let typedFieldCount = 0;
   let formPageCount = 0;
+  let examinedCount = 0;
+  const isAxeSampled = (): boolean => (examinedCount++ + seed) % axeSampleRate === 0;
   const isSampled = (): boolean => (formPageCount++ + seed) % formSampleRate === 0;
 
   for (const [walkIndex, { roles, size }] of walks.entries()) {
@@ -151,7 +155,7 @@ test("every page, with every role", async (t) => {
           ...findOtherName(stop),
           ...(role === "public" ? [] : findNamesInHistory(stop, page)),
           ...(await failureOf(checkNoSideways, page)),
-          ...(isExamined ? await failureOf(checkAccessibility, page) : []),
+          ...(isExamined && isAxeSampled() ? await failureOf(checkAccessibility, page) : []),
         ];
         // Roles see different parts of one address, so a view is an address with its headings and forms.
         const view = `${stop.shape} ${await page.locator("main :is(h2, form)").count()}`;

@@ -5,6 +5,7 @@ import { join } from "node:path";
 import { test } from "node:test";
 import { createRegisterClient } from "@attestry/core/client";
 import type { Locator, Page } from "playwright-core";
+import { sampleCases } from "../../core/test-kit/runs.ts";
 import { officeAt, paper, startInstruments } from "../../registers/test-kit/counter.ts";
 import { codeAddressOf, openCourt } from "../../registers/test-kit/court.ts";
 import { temporaryFolder } from "../../server/test-kit/notary.ts";
@@ -77,7 +78,7 @@ test("every page that says “in force” asks again, and stops saying it withou
   const inForce = page.locator("[data-standing=in_force]");
   const askedAt = page.locator("[data-asked] time");
 
-  for (const [name, open] of Object.entries(pages))
+  for (const [name, open] of sampleCases(Object.entries(pages), 2))
     await t.test(name, async () => {
       await context.unrouteAll();
       await open();
@@ -187,7 +188,7 @@ test("every page keeps saying that a document has ended when the signal drops", 
     "a checked file with its proof": () => drop(revoked.file, revoked.proof),
   };
   const ended = page.locator("[data-standing=ended]");
-  for (const [name, open] of Object.entries(pages))
+  for (const [name, open] of sampleCases(Object.entries(pages), 2))
     await t.test(name, async () => {
       await open();
       await checkAnswerStays(page, ended);

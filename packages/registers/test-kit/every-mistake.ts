@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import type { TestContext } from "node:test";
 import { cancelsRecord, legalForceOf, removedValue } from "@attestry/core/internal/register";
 import { isDay, parseRules } from "@attestry/core/register";
+import { sampleCases } from "../../core/test-kit/runs.ts";
 import type { Action, CorrectionOffice, RecordContents, TestRecord } from "./correction-office.ts";
 import { type Story, stories } from "./mistakes.ts";
 
@@ -26,7 +27,7 @@ export async function checkEveryMistake(
   register: string,
   checkRecord: (record: TestRecord) => Promise<void> = async () => {},
 ): Promise<void> {
-  for (const story of stories[register] ?? assert.fail(register)) {
+  for (const story of sampleCases(stories[register] ?? assert.fail(register), 4)) {
     const [, mistake] = splitStory(story);
     const check = chooseCheck(story);
     await t.test(`${mistake.step} is canceled`, async () => checkRecord(await check(office, register, story)));

@@ -3,6 +3,7 @@ import assert from "node:assert/strict";
 import { cpSync, renameSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { type TestContext, test } from "node:test";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../platform/test-kit/postgres/server.ts";
 import { run, runJson, startNotary, temporaryHome } from "../../test-kit/program.ts";
 
@@ -58,7 +59,7 @@ test("last night's image leads to the newer backup", async (t) => {
   await reopen(await attestry(...findCommand(comparison, "restore --from")), "deed.txt");
 });
 
-test("a lost server goes on with its database", { skip: postgres.skip ?? false }, async (t) => {
+test("a lost server goes on with its database", { skip: postgres.skip ?? skipUnlessRelease() }, async (t) => {
   const database = await (await postgres.server()).createDatabase();
   const { home, data, sheet, attestry, record, reopen } = await setUp(t, "--database", database);
   await attestry("backup", "--data", data);
@@ -72,7 +73,7 @@ test("a lost server goes on with its database", { skip: postgres.skip ?? false }
   await reopen(await attestry(...command), "deed.txt");
 });
 
-test("a new passphrase comes with a new sheet", async (t) => {
+test("a new passphrase comes with a new sheet", { skip: skipUnlessRelease() }, async (t) => {
   const { home, data, attestry } = await setUp(t);
   writeFileSync(join(home, "next"), "a new and long passphrase", { mode: 0o600 });
   const output = await attestry("key", "replace", "passphrase", "--data", data, "--new-passphrase-file", "next");

@@ -10,6 +10,7 @@ import { type TestContext, test } from "node:test";
 import { gunzipSync } from "node:zlib";
 import { fundOnAnvil, startAnvil } from "@attestry/ledger";
 import { createRpcClient } from "@attestry/ledger/rpc";
+import { skipUnlessRelease } from "../../../core/test-kit/runs.ts";
 import { eventually } from "../../../ledger/test-kit/chain.ts";
 import { noSandbox } from "../../test-kit/deployments/sandbox.ts";
 import { type Json, run, startNotary, temporaryHome } from "../../test-kit/program.ts";
@@ -21,6 +22,8 @@ function stepsOf(heading: string) {
   const commands = [...text.matchAll(/```bash\n(.*?)```/gs)].map(([, block = ""]) => block.replace(/\\\n/, "").trim());
   return { count: text.match(/^\d+\. /gm)?.length, commands };
 }
+
+const skipRare = noSandbox || skipUnlessRelease();
 
 const alone = stepsOf("Deploy");
 const together = stepsOf("Found a consortium");
@@ -152,7 +155,7 @@ test("one agency gets three regions, a notary and a final anchor in five steps",
   await awaitFirstAnchor(county, notary.url);
 });
 
-test("a later deployment keeps names, parameters and the passphrase", { skip: noSandbox }, async (t) => {
+test("a later deployment keeps names, parameters and the passphrase", { skip: skipRare }, async (t) => {
   const county = createOperator(t);
   await county.follow(makePlan, writeFiles);
   const again = "bash azure/county/deploy.sh consortium";
@@ -196,7 +199,7 @@ test("a later deployment keeps names, parameters and the passphrase", { skip: no
   assert.deepEqual(county.readGroup().values, last);
 });
 
-test("a failed deployment never gives a notary another passphrase or name", { skip: noSandbox }, async (t) => {
+test("a failed deployment never gives a notary another passphrase or name", { skip: skipRare }, async (t) => {
   const county = createOperator(t);
   const again = "bash azure/county/deploy.sh consortium";
   const fails = { AZURE_FAILS: "Failed" };
@@ -219,14 +222,14 @@ test("a failed deployment never gives a notary another passphrase or name", { sk
   assert.match((await county.type(again)).stderr, /still running.*Nothing was deployed/);
 });
 
-test("a trial's keys are not deployed in place of the new chain's", { skip: noSandbox }, async (t) => {
+test("a trial's keys are not deployed in place of the new chain's", { skip: skipRare }, async (t) => {
   const county = createOperator(t);
   await county.follow(makePlan.replace("quorum", "ethereum"), writeFiles);
   assert.match((await county.type(deploy)).stderr, /keys of another chain. Name azure\/county\/network/);
   await county.follow(deploy.replace("consortium", "azure/county/network"));
 });
 
-test("an upgrade by packageUrl is not hidden by the last notaryImage", { skip: noSandbox }, async (t) => {
+test("an upgrade by packageUrl is not hidden by the last notaryImage", { skip: skipRare }, async (t) => {
   const county = createOperator(t);
   await county.follow(makePlan, writeFiles, deploy.replace("package=attestry.tgz", "notaryImage=r.invalid/attestry:1"));
   await county.follow("bash azure/county/deploy.sh consortium packageUrl=https://files.invalid/attestry.tgz");

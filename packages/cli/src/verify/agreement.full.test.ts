@@ -59,7 +59,7 @@ async function setScene(t: TestContext, fate: Fate): Promise<[Scene, Map<string,
   return [{ ...stage, ...reader }, all];
 }
 
-for (const [fate, verdict] of sampleCases(Object.entries(fates) as [Fate, string][], 3))
+for (const [fate, verdict] of sampleCases(Object.entries(fates) as [Fate, string][], 2))
   test(`${fate}: every place says ${verdict} of every kind of content`, { skip: noPlaces }, async (t) => {
     const [scene, all] = await setScene(t, fate);
     const wrong: string[] = [];

@@ -12,6 +12,7 @@ import * as fc from "fast-check";
 import { withoutFfmpeg } from "../../../agent/test-kit/videos.ts";
 import { launch, run, temporaryHome } from "../../../cli/test-kit/program.ts";
 import { anyOne, defineEvent, oneIn, pick, testPromises } from "../../../core/test-kit/promises.ts";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import { startMailServer } from "../../../notary/test-kit/mail.ts";
 import { enterByCode, holderOf, linkMailedTo, startDiscloser, wishFor } from "../../test-kit/disclosure.ts";
 import {
@@ -290,7 +291,7 @@ test("only what was chosen leaves with a video", { skip: withoutFfmpeg }, async 
     ["portal", "mkv", true],
     ["http", "ts", true],
   ];
-  for (const [shift, [way, container, hasTrailingData]] of cards.entries())
+  for (const [shift, [way, container, hasTrailingData]] of sampleCases([...cards.entries()], 2))
     await t.test(`of a card with ${container} that came in by ${way}`, async () => {
       const world = startStory();
       const take = await storeCard(world, { way, container, hasTrailingData, shift: 3 * shift });

@@ -4,6 +4,7 @@ import { execFileSync } from "node:child_process";
 import { test } from "node:test";
 import { encodeHex, sha256 } from "@attestry/core";
 import { filledForm } from "../../../core/test-kit/pdf.ts";
+import { sampleCases } from "../../../core/test-kit/runs.ts";
 import {
   createDeed,
   deedsByHidingPlace,
@@ -36,7 +37,7 @@ test("what leaves", { skip: noPdfText }, async (t) => {
     return court.issueCopy(number);
   }
 
-  for (const [place, deed] of Object.entries(deedsByHidingPlace))
+  for (const [place, deed] of sampleCases(Object.entries(deedsByHidingPlace), 16))
     await t.test(`no copy has what is in ${place}`, async () => {
       assert.ok(holdsMarker(deed), "the search finds the marker in the original");
       const number = await recordDeed(deed);

@@ -4,6 +4,7 @@ import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { before, describe, test } from "node:test";
 import { ffmpeg, withoutFfmpeg } from "../../../../agent/test-kit/videos.ts";
+import { sampleCases } from "../../../../core/test-kit/runs.ts";
 import { run, startSuite } from "../../../test-kit/program.ts";
 
 const { home, notaryArgs } = await startSuite(["--no-ledger"]);
@@ -87,7 +88,7 @@ describe("another editor's video", { skip: withoutFfmpeg }, () => {
     "nothing in a named range": [["-vf", first], [...blur, "--blur", "5s-6s"], /looks the same .* 0:05 to 0:06/],
     "seconds of a clip, named by the clip's own time": [["-vf", first], blur, /add --blur 5s-6\.2s\./, "part.mp4"],
   };
-  for (const [name, [editArgs, clipArgs, message, source]] of Object.entries(refusals))
+  for (const [name, [editArgs, clipArgs, message, source]] of sampleCases(Object.entries(refusals), 4))
     test(`is refused if it hides ${name}`, async () => {
       const { code, stderr } = await release(editArgs, clipArgs, source);
       assert.match(stderr, message);

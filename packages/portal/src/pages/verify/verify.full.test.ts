@@ -4,6 +4,7 @@ import { type TestContext, test } from "node:test";
 import { encodeVerifierKey, publicKey, sealPdf, sha256, signatureType } from "@attestry/core";
 import type { Page } from "playwright-core";
 import { testPdf } from "../../../../core/test-kit/pdf.ts";
+import { isFullDepth } from "../../../../core/test-kit/runs.ts";
 import { createIssuer, type TestServer } from "../../../../server/test-kit/notary.ts";
 import {
   checkAccessibility,
@@ -56,7 +57,8 @@ const wordsOf = { en, es } as const;
 
 /**
  * Takes screenshots for a person to review, in English on a desktop and in Spanish on a phone, and checks WCAG in those
- * two views. Also checks that neither language scrolls sideways at any width.
+ * two views. Below the tier for releases, only the phone's view is taken. Also checks that neither language scrolls
+ * sideways at any width.
  */
 async function examine(page: Page, name: string, isStandingUnknown = false): Promise<void> {
   const { outcome } = await verdict(page);
@@ -72,7 +74,7 @@ async function examine(page: Page, name: string, isStandingUnknown = false): Pro
     for (const [width, size] of Object.entries(widths)) {
       await page.setViewportSize(size);
       await checkNoSideways(page);
-      if (width !== own) continue;
+      if (width !== own || (language === "en" && !isFullDepth())) continue;
       await checkAccessibility(page);
       await screenshot(page, `verify-${name}-${language}-${width}`);
     }

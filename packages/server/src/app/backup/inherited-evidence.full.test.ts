@@ -7,6 +7,7 @@ import { DatabaseSync } from "node:sqlite";
 import { test } from "node:test";
 import { encodeProofFile, parseProofFile, parseTrustFile, type Trust, verify, withTreeEvidence } from "@attestry/core";
 import { judge, reachNotary } from "@attestry/core/client";
+import { skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { waitUntil } from "../../../../platform/test-kit/postgres/until.ts";
 import { awaitCosigned, createOffices, recordDeed, restoreOffice } from "../../../test-kit/confirmed-offices.ts";
 import { type Office, pairOffices, startOffice } from "../../../test-kit/pairing.ts";
@@ -56,7 +57,9 @@ test("a deed keeps its first time stamp and cosignature through two restores and
   }
 });
 
-test("a damaged or missing archive costs a proof its earlier cosignature, and nothing else", async (t) => {
+test("a damaged or missing archive costs a proof its earlier cosignature, and nothing else", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   let { alder, passDays } = await createOffices(t);
   const { index, digest } = await recordDeed(alder, "Lot 7 to Ana Lee");
   await awaitCosigned(alder);
@@ -84,7 +87,9 @@ test("a damaged or missing archive costs a proof its earlier cosignature, and no
   }
 });
 
-test("a restart keeps the last deed's first cosignature, and a restore the changes of keys before it", async (t) => {
+test("a restart keeps the last deed's first cosignature, and a restore the changes of keys before it", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   let { alder, birch, passDays } = await createOffices(t);
   const trust = { ...(await readTrust(alder)), timeStampRoots: [] };
   alder = await alder.restart({}, () => replaceLogKeys({ data: alder.data }));
@@ -119,7 +124,9 @@ test("a proof that 0.5.0 issued after its restore gets the earlier cosignature f
   assert.equal(report.lateConfirmation, undefined);
 });
 
-test("a second partner dates earlier deeds from its first cosignature, and the first partner's is named", async (t) => {
+test("a second partner dates earlier deeds from its first cosignature, and the first partner's is named", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   let { alder, birch, passDays } = await createOffices(t);
   const old = await recordDeed(alder, "Lot 7 to Ana Lee");
   await awaitCosigned(alder);
@@ -157,7 +164,9 @@ test("a second partner dates earlier deeds from its first cosignature, and the f
   await t.test("after a restore", checkDeeds);
 });
 
-test("a restore keeps the quorum of two partners who each first cosigned alone", async (t) => {
+test("a restore keeps the quorum of two partners who each first cosigned alone", {
+  skip: skipUnlessRelease(),
+}, async (t) => {
   let { alder, birch } = await createOffices(t);
   const { index, digest } = await recordDeed(alder, "Lot 7 to Ana Lee");
   await awaitCosigned(alder);

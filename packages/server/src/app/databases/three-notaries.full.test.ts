@@ -5,6 +5,7 @@ import assert from "node:assert/strict";
 import { readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
+import { tierOf } from "../../../../../scripts/test/tiers.ts";
 import { isFullDepth, sampleCases, skipUnlessRelease } from "../../../../core/test-kit/runs.ts";
 import { postgresForTests } from "../../../../platform/test-kit/postgres/server.ts";
 import { findStories, type Story } from "../../../test-kit/cluster/find-stories.ts";
@@ -23,8 +24,8 @@ function chooseStories(): Story[] {
   if (chosenWord !== undefined) return stories.filter(({ name }) => name.includes(chosenWord));
   if (isFullDepth()) return stories;
   // One of the other stories could cost as much as the gate has for the whole sample.
-  const quickStories = stories.filter(({ name, cases }) => !name.includes(".full.") && cases === undefined);
-  return sampleCases(quickStories, 4);
+  const quickStories = stories.filter(({ name, cases }) => tierOf(name) === "quick" && cases === undefined);
+  return sampleCases(quickStories, 2);
 }
 
 test("with three notaries", { skip: postgres.skip ?? false }, async (t) => {
