@@ -51,6 +51,34 @@ export function searchableWordsOf(value: string): string[] {
   return [...words, ...otherForms, ...afterApostrophes];
 }
 
+/** The most words that are left out after a street, as in "Salt Lake City, New Mexico 84101-1234, USA". */
+const maxTownWords = 8;
+const unitWords: ReadonlySet<string> = new Set(["apartment", "apt", "suite", "ste", "unit"]);
+
+/**
+ * A street address without more and more of its last words, down to the street and the unit: "3 Elm St, Ross, CA" gives
+ * "3 Elm St, Ross" and "3 Elm St". Empty for a text that does not begin with a house number.
+ */
+export function shortenAddress(text: string): string[] {
+  if (!/^\d/.test(text)) return [];
+
+  const plainText = text.replace(/\b([NS])\.([EW])\b/gi, "$1$2"); // "S.W." is "SW"
+  const tokens = plainText.match(/[^\s,]+[\s,]*/g) ?? [];
+  const words = tokens.map((token) => wordsOf(token).join(""));
+  const commaIndex = tokens.findIndex((token, index) => index > 0 && token.includes(","));
+  // The word after the number belongs to the street's name, as in "12 Court St".
+  const typeIndex = words.findIndex((word, index) => index > 1 && (word === "way" || addressForms.has(word)));
+  let streetLength = 1 + (commaIndex > 0 ? commaIndex : Math.max(1, typeIndex));
+  if (unitWords.has(words[streetLength] ?? "")) streetLength += 2;
+  else if (tokens[streetLength]?.startsWith("#")) streetLength += 1;
+
+  const townLength = Math.max(0, tokens.length - streetLength);
+  if (townLength > maxTownWords) return [];
+  return Array.from({ length: townLength + 1 }, (_, omitted) => tokens.slice(0, tokens.length - omitted))
+    .map((kept) => kept.join("").replace(/[\s,]+$/, ""))
+    .filter((shorter) => shorter !== text);
+}
+
 const compactNumber = (number: string): string => number.toLowerCase().replace(/[^\p{L}\p{N}]/gu, "");
 
 /** The words by which a record's or parcel's number is found: "02-022-003" has "02022003" and "2223". */

@@ -6,7 +6,8 @@ import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { isGranted, type RecordState, recordsOf } from "@attestry/core/register";
 import { isSameNumber } from "../fields/names/identifiers.ts";
 import { matchParcel, shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
-import { numberWordsOf, searchableFields } from "../fields/search-words.ts";
+import { isLocationField } from "../fields/place-fields.ts";
+import { numberWordsOf, searchableFields, shortenAddress } from "../fields/search-words.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
@@ -54,6 +55,24 @@ export async function* searchByWords(
       if (seen.size >= maxCandidates) return true;
     }
   return false;
+}
+
+/**
+ * For an address that has found nothing: the records at that street address, since few registers store the town, the
+ * state and the ZIP code. Call `SearchIndex.catchUp` first.
+ */
+export async function searchByStreet(
+  context: ReadContext,
+  search: RecordSearch,
+  maxCandidates: number,
+): Promise<SearchHit[]> {
+  for (const text of shortenAddress(search.text)) {
+    const hits = (await Array.fromAsync(searchByWords(context, { ...search, text }, maxCandidates)))
+      .flat()
+      .filter(({ matchDetails }) => matchDetails.matches?.some(({ role }) => isLocationField(role)));
+    if (hits.length > 0) return hits;
+  }
+  return [];
 }
 
 /** The records whose number, or whose parcel's number, may be the text. Call `SearchIndex.catchUp` first. */

@@ -37,6 +37,52 @@ test("the public finds and browses by a field that is public and searched, and b
   assert.deepEqual(await admin.browseNames("births", "D"), { before: ["Ana Diaz"], after: ["Diaz, Ana"] });
 });
 
+test("an address is found as people write it", async (t) => {
+  const { url, token } = await startTestServer(t);
+  const places = [
+    "303 River St",
+    "303 River Road",
+    "12 N Main Ave",
+    "40 Southwest Elm Lane",
+    "9 Broadway",
+    "7 Oak Ct Apt 2",
+    "5 Bay Dr, Ross",
+    "5 Bay Dr, Larkspur",
+  ];
+  const holders = [{ name: "Ida Owner", share: [1, 1] as const }];
+  const records = places.map((place, index) => ({
+    number: `T${index}`,
+    holders,
+    parcels: [{ number: `P-90${index}` }],
+    fields: { place },
+  }));
+  await createRegisterClient({ url, token }).importRecords("land", { records });
+
+  const expectedByText = {
+    "303 River Street, Larkspur": ["303 River St"],
+    "303 River Street Larkspur CA 94939": ["303 River St"],
+    "303 river st., San Rafael, California 94901-1234": ["303 River St"],
+    "303 River Rd, Larkspur": ["303 River Road"],
+    "303 River Lane, Larkspur": [],
+    "303 River Lane": [],
+    "304 River Street, Larkspur": [],
+    "12 North Main Avenue, Larkspur": ["12 N Main Ave"],
+    "12 South Main Avenue, Larkspur": [],
+    "40 SW Elm Ln 94939": ["40 Southwest Elm Lane"],
+    "40 S.W. Elm Ln., Larkspur": ["40 Southwest Elm Lane"],
+    "9 Broadway Larkspur CA": ["9 Broadway"],
+    "7 Oak Court, Apartment 2, Larkspur": ["7 Oak Ct Apt 2"],
+    "7 Oak Court, Apartment 3, Larkspur": [],
+    "5 Bay Drive, Ross, CA 94957": ["5 Bay Dr, Ross"],
+  };
+  const anybody = createRegisterClient({ url });
+  const found = await Array.fromAsync(Object.keys(expectedByText), async (text) => [
+    text,
+    (await anybody.search("land", text)).map(({ number }) => places[Number(number.slice(1))]),
+  ]);
+  assert.deepEqual(Object.fromEntries(found), expectedByText);
+});
+
 test("the warning about duplicates knows other spellings, but not a sibling's name", () => {
   const isWarned = (...names: [string, string]): boolean => {
     const [a, b] = [

@@ -15,6 +15,7 @@ import {
   readSearchedFields,
   type SearchHit,
   searchByNumber,
+  searchByStreet,
   searchByWords,
 } from "../records/search-by-words.ts";
 import type { RecordSearch } from "../records/search-conditions.ts";
@@ -110,6 +111,7 @@ export async function searchRegister(
   if (!usesIndex || isNumberMatch || results.size > limit) return buildResult();
   const batches = searchByWords(context, query, limit + maxExtraCandidates);
   for (let batch = await batches.next(); ; batch = await batches.next()) {
+    if (batch.done && results.size === 0) await addHits(await searchByStreet(context, query, limit + 1));
     if (batch.done) return buildResult(batch.value);
     await addHits(batch.value);
     if (results.size > limit) return buildResult();
