@@ -23,6 +23,7 @@ import { createCourt } from "./kinds/court/court.ts";
 import { createOrderProposer } from "./kinds/court/daily-proposals.ts";
 import { startExpunger } from "./kinds/court/expunge.ts";
 import { createStepFollower } from "./kinds/court/follow-steps.ts";
+import { findAffectedTitles, notingLandFollowers } from "./kinds/recorder/land-followers.ts";
 import { listPublicLaterInstruments } from "./kinds/recorder/later-instruments.ts";
 import { registerKinds } from "./kinds/register-kinds.ts";
 import { readLedgerConditions } from "./ledger/ledger-health.ts";
@@ -221,7 +222,9 @@ export async function openRegisters({
     renewRules: (register) => renewals.renew(register),
     waitForReaders: store.awaitReaders,
     transact: (change, step) =>
-      transact((handle) => change({ ...readContext, ...handle }), step).finally(() => alerts.wake()),
+      transact((handle) => change(notingLandFollowers({ ...readContext, ...handle })), step).finally(() =>
+        alerts.wake(),
+      ),
     startRequest: () => createContext(state.startRequest()),
   });
   const context = createContext(state);
@@ -236,6 +239,7 @@ export async function openRegisters({
     allowedNetworks: alertNetworks,
     baseUrl: () => baseUrl,
     mailAlerts,
+    findAffectedTitles,
     gate,
     logger,
   });

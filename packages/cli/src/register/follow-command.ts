@@ -99,11 +99,13 @@ async function pollNews(readNews: () => Promise<readonly RegisterNews[]>, output
 /** Prints the oldest first. */
 function printNews(news: readonly RegisterNews[], output: Output): void {
   for (const item of news.toReversed()) {
-    const { type, record, application, step, reason, time } = item;
+    const { type, record, application, label, place, document, objectUntil, reason, time } = item;
     output.printJson(item);
     const outcomeColour = type === "registered" ? "green" : "red";
-    const colour = type === "lodged" ? "yellow" : outcomeColour;
-    const summary = `${time.slice(0, 16).replace("T", " ")}  ${sanitize(record)}: ${sanitize(step)} ${output.style(colour, type)}`;
-    output.line(`${summary}, application ${application}${reason === undefined ? "" : `: ${sanitize(reason)}`}`);
+    const colour = type === "lodged" || type === "recorded" ? "yellow" : outcomeColour;
+    const summary = `${time.slice(0, 16).replace("T", " ")}  ${sanitize(place ? `${record} (${place})` : record)}: ${sanitize(label.en)} ${output.style(colour, type)}`;
+    const source = document ? `document ${sanitize(document.number)}` : `application ${application}`;
+    const remark = objectUntil ? `object before ${objectUntil.slice(0, 16).replace("T", " ")} UTC` : reason;
+    output.line(`${summary}, ${source}${remark === undefined ? "" : `: ${sanitize(remark)}`}`);
   }
 }

@@ -2,7 +2,7 @@
 import type { RegisterNews } from "@attestry/core/client";
 
 /** A restore repeats no application's number. */
-const keyOf = ({ application, type }: RegisterNews): string => `${application} ${type}`;
+const keyOf = ({ document, application, type }: RegisterNews): string => `${document?.register} ${application} ${type}`;
 
 /**
  * @param list the newest events after that id, the newest first

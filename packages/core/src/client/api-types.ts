@@ -238,6 +238,8 @@ export interface ApplicationState {
     readonly party: string;
     readonly name: string;
   }[];
+  /** The officials who have the name or the key of one of its parties; to check before approval */
+  readonly officialNames?: readonly string[];
   /** What a birth's certificate would say now; for the officials who decide the step, once another official or a party of the record has signed it */
   readonly facts?: readonly {
     readonly name: string;
@@ -2133,11 +2135,25 @@ export interface RegisterHolder {
 /** What has become of an application; ids count up */
 export interface RegisterNews {
   readonly id: number;
-  readonly type: "lodged" | "registered" | "refused";
+  readonly type: "lodged" | "registered" | "refused" | "recorded";
   readonly register: string;
   readonly record: string;
   readonly application: number;
   readonly step: string;
+  /** The kind of change in plain words */
+  readonly label: {
+    readonly en: string;
+    readonly es: string;
+  };
+  /** The land's address, if it is public */
+  readonly place?: string;
+  /** When the notice period ends */
+  readonly objectUntil?: string;
+  /** For the type `recorded`: the recorder's instrument, to which `application` and `step` belong */
+  readonly document?: {
+    readonly register: string;
+    readonly number: string;
+  };
   readonly reason?: string;
   /** ISO 8601 */
   readonly time: string;

@@ -12,6 +12,7 @@ export {
 } from "../access/notices/notice-channels.ts";
 export {
   isMailAddress,
+  isPublicMailAddress,
   type NoticeChannel,
   type NoticeConfig,
   noticeFileSchema,

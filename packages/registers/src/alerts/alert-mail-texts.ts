@@ -1,8 +1,9 @@
 /**
- * The mails about registers, in each language. Mail is not confidential, so they contain no text that a subscriber typed.
- * They have a record's number only if its register is public, and a name only as the public index shows it.
+ * The mails and feeds about registers, in each language. Mail is not confidential, so they contain no text that a
+ * subscriber typed. They have a record's number, an address or a name only as the public sees it.
  */
-import type { CertificateLanguage } from "@attestry/notary/internal/pdf-text";
+import type { RegisterNews } from "@attestry/core/client";
+import { type CertificateLanguage, formatIfDate, type TimeStyle } from "@attestry/notary/internal/pdf-text";
 
 export type AlertKind =
   | "approval"
@@ -14,6 +15,7 @@ export type AlertKind =
   | "registered"
   | "refused"
   | "recorded"
+  | "document"
   | "changed";
 
 export interface AlertMailTexts {
@@ -28,6 +30,9 @@ export interface AlertMailTexts {
   /** The register's rules no longer show what the subscriber follows. */
   readonly ended: { readonly subject: string; readonly text: (register: string) => string; readonly advice: string };
   readonly applicationHeading: (application: number, record: string | undefined) => string;
+  readonly document: string;
+  readonly record: (number: string) => string;
+  readonly noticePeriod: (end: string) => string;
   readonly unsubscribePrompt: string;
 }
 
@@ -67,6 +72,10 @@ const en: AlertMailTexts = {
       subject: "A document was recorded under your name",
       text: "A document was recorded under the name that you watch. It may concern someone else with the same name. If it concerns you and you did not expect it, tell the agency at once.",
     },
+    document: {
+      subject: "A recorded document affects your property",
+      text: "The recorder has recorded or corrected a document about a property that you follow. If you did not expect it, tell the agency at once.",
+    },
     changed: {
       subject: "The agency has changed a record",
       text: "The agency has changed this record in its own system. Read what has changed. If you did not expect it, tell the agency at once.",
@@ -85,6 +94,10 @@ const en: AlertMailTexts = {
   },
   applicationHeading: (application, record) =>
     `Application ${application}${record === undefined ? "" : ` on record ${record}`}:`,
+  document: "Document",
+  record: (number) => `record ${number}`,
+  noticePeriod: (end) =>
+    `The notice period has started. Your last day to object is ${end}. Do not wait, because a court or a conveyancer can approve some changes sooner.`,
   unsubscribePrompt: "To stop these emails:",
 };
 
@@ -124,6 +137,10 @@ const es: AlertMailTexts = {
       subject: "Se inscribió un documento a su nombre",
       text: "Se inscribió un documento al nombre que usted vigila. Puede tratarse de un homónimo. Si le concierne y no lo esperaba, avise a la agencia de inmediato.",
     },
+    document: {
+      subject: "Un documento inscrito afecta a su propiedad",
+      text: "Se inscribió o corrigió un documento sobre una propiedad que usted sigue. Si no lo esperaba, avise a la agencia de inmediato.",
+    },
     changed: {
       subject: "La agencia cambió una inscripción",
       text: "La agencia cambió esta inscripción en su propio sistema. Lea qué cambió. Si no lo esperaba, avise a la agencia de inmediato.",
@@ -142,7 +159,18 @@ const es: AlertMailTexts = {
   },
   applicationHeading: (application, record) =>
     `Solicitud ${application}${record === undefined ? "" : ` sobre la inscripción ${record}`}:`,
+  document: "Documento",
+  record: (number) => `inscripción ${number}`,
+  noticePeriod: (end) =>
+    `El plazo de oposición ya empezó. Su último día para oponerse es el ${end}. No espere, porque un tribunal o un agente de cierre puede aprobar algunos cambios antes.`,
   unsubscribePrompt: "Para dejar de recibir estos correos:",
 };
 
 export const alertMailTexts: Readonly<Record<CertificateLanguage, AlertMailTexts>> = { en, es };
+
+/** What is changed and where, such as "Lien: 303 River St", and then the last day to object if there is one. */
+export function describeNews({ label, place, record, objectUntil }: RegisterNews, style: TimeStyle): string[] {
+  const texts = alertMailTexts[style.language];
+  const end = objectUntil && formatIfDate(objectUntil, style);
+  return [`${label[style.language]}: ${place ?? texts.record(record)}`, ...(end ? [texts.noticePeriod(end)] : [])];
+}

@@ -9,12 +9,14 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { text } from "node:stream/consumers";
 import { type TestContext, test } from "node:test";
-import { createRegisterClient, type RegisterNews } from "@attestry/core/client";
+import { createRegisterClient, type NewInstrument, type RegisterNews } from "@attestry/core/client";
 import type { Change } from "@attestry/core/register";
+import { testPdf } from "../../../core/test-kit/pdf.ts";
 import { loadNotaryIssuer } from "../../../notary/src/access/notary-issuer.ts";
 import type { Mismatch } from "../../../notary/src/log/map/mismatches.ts";
 import { describeStoredItem } from "../../../notary/src/log/map/stored-item.ts";
 import type { CopyCondition } from "../../../notary/src/notary/task-gate.ts";
+import { startMailServer } from "../../../notary/test-kit/mail.ts";
 import { createTestGate } from "../../../notary/test-kit/task-gate.ts";
 import { dataFolder } from "../../../platform/src/folder/data-folder.ts";
 import { isPublicAddress } from "../../../platform/src/http/public-address.ts";
@@ -22,8 +24,11 @@ import { auditData } from "../../../server/src/app/audit/audit-data.ts";
 import { repair } from "../../../server/src/app/repair/repair.ts";
 import { findingsOf } from "../../../server/test-kit/backup.ts";
 import { eventually } from "../../../server/test-kit/bare-features.ts";
-import { startTestServer } from "../../../server/test-kit/notary.ts";
+import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
+import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { edit } from "../../../server/test-kit/tampering.ts";
+import { officeAt, startInstruments } from "../../test-kit/counter.ts";
+import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
 import { createPerson, startRegister } from "../../test-kit/register.ts";
 import { blindingSubject } from "../store/state/blinding.ts";
 import { stateContentType } from "../store/state/register-facts.ts";
@@ -90,8 +95,9 @@ test("a follower is notified when an application is lodged and when it is signed
 
   const feed = await (await server.fetch("/v1/registers/land/records/1/feed.atom")).text();
   assert.match(feed, /<title>Land register: 1<\/title>/);
-  assert.match(feed, /<title>1: transfer applied for<\/title>/);
-  assert.doesNotMatch(feed, /Moreau|2: transfer/);
+  assert.match(feed, /<title>Someone has applied for a change\. Transfer: /);
+  assert.doesNotMatch(feed, /Moreau/);
+  assert.ok(!feed.includes(`applications/${application - 1}"`), "the other title has a feed of its own");
 
   await server.close();
   now += 60_000;
@@ -105,6 +111,142 @@ test("a follower is notified when an application is lodged and when it is signed
     body: JSON.stringify({ secret: "whsec_AAAA" }),
   });
   assert.equal(later.status, 404, "only who follows can end it");
+});
+
+test("following a house covers the recorder's documents, by mail, feed and webhook", async (t) => {
+  const [smtp, data] = [await startMailServer(t), temporaryFolder(t)];
+  smtp.configure(data, { alerts: true });
+  const server = await startVaultServer(t, { data, alertNetworks: ["127.0.0.1"] });
+  const [county, people] = [countyAt(server), createPeople()];
+  const { admin, anybody } = county;
+  await populate(county, people);
+  const houses = { H1: ["P-1003", "303 River St"], H2: ["P-77", "5 Mill Lane"] };
+  const holders = [{ name: "Maria Ortega", share: [1, 1] as const }];
+  const records = Object.entries(houses).map(([number, [parcel = "", place = ""]]) => ({
+    number,
+    holders,
+    parcels: [{ number: parcel }],
+    fields: { place },
+  }));
+  await admin.importRecords("land", { records });
+
+  const hook = await listen(t, { status: 200 });
+  await anybody.follow("land", hook.url, "H1");
+  await anybody.followByMail("land", "maria@example.org", "es", "H1");
+  await anybody.confirmMail(
+    /#confirm=(\S+)/.exec((await smtp.mailTo("maria@example.org", /#confirm=/)).body)?.[1] ?? "",
+  );
+  const office = officeAt(server.url, await startInstruments(server));
+
+  let count = 0;
+  async function record(kind: string, parcel?: string, more: Partial<NewInstrument> = {}): Promise<string> {
+    const lines = [{ role: "grantor", name: "WREN, OTTO" }, ...(parcel ? [{ role: "parcel", name: parcel }] : [])];
+    return (
+      await office.record(testPdf(`Paper ${++count}`), kind, "", "", {
+        lines,
+        publicNames: ["1003", "P-1003"],
+        ...more,
+      })
+    ).number;
+  }
+  const readFeed = async (query = "") => (await server.fetch(`/v1/registers/land/records/H1/feed.atom${query}`)).text();
+  let mailCount = smtp.received.length;
+  /** Alerts arrive in order, so this also shows that nothing was sent since the last call. */
+  async function assertNextAlert(en: string, es: string, path: string): Promise<[RegisterNews, string]> {
+    const { body } = await hook.next();
+    const news = JSON.parse(body) as RegisterNews;
+    assert.deepEqual([news.record, news.place, news.label], ["H1", "303 River St", { en, es }]);
+    assert.ok(news.link.endsWith(path), news.link);
+
+    const { body: mail } = await smtp.mail(++mailCount);
+    assert.ok(mail.includes(`${es}: 303 River St`) && mail.includes(`${path}?lang=es`), mail);
+
+    const feed = await readFeed();
+    assert.ok(feed.includes(`${en}: 303 River St`) && feed.includes(`${path}"`), feed);
+    assert.ok((await readFeed("?lang=es")).includes(`${es}: 303 River St`));
+    assert.doesNotMatch(body + mail + feed, /WREN|Ortega|Fox/);
+    return [news, mail];
+  }
+
+  await t.test("an address without a whole domain is refused", async () => {
+    for (const address of ["maria@example", "maria@example.", "maria@example..org", "maria@example.o"])
+      await assert.rejects(anybody.followByMail("land", address, "en", "H1"), { code: "MALFORMED_REQUEST" }, address);
+  });
+
+  await t.test("a lien whose parcel is written in another way, and its release, which names no parcel", async () => {
+    const lien = await record("lien", "1003");
+    const [{ type, document }] = await assertNextAlert("Lien", "Gravamen", `/instruments/records/${lien}`);
+    assert.deepEqual([type, document], ["recorded", { register: "instruments", number: lien }]);
+    const release = await record("release", undefined, { refers: [lien] });
+    await assertNextAlert("Release", "Cancelación", `/instruments/records/${release}`);
+  });
+
+  await t.test(
+    "a withheld kind, a shielded parcel and other land are silent, and a corrected parcel is not",
+    async () => {
+      const lien = await record("lien", "P-1003");
+      await assertNextAlert("Lien", "Gravamen", `/instruments/records/${lien}`);
+      const shieldedLines = [{ role: "parcel", name: "P-1003", isProtected: true }];
+      const misread = await record("lien", "P-77");
+      const hidden = [
+        await record("military-discharge", "P-1003"),
+        await record("lien", undefined, { lines: shieldedLines }),
+        await record("release", undefined, { lines: shieldedLines, refers: [lien] }),
+        lien,
+      ];
+      await office.clerk.shield(lien, { version: 1, names: ["P-1003"] });
+
+      const lines = [{ role: "parcel", name: "P-1003" }];
+      await office.clerk.correct(misread, { version: 1, note: "Misread", lines, publicNames: ["P-1003"] });
+      await assertNextAlert(
+        "Lien (Correction of the index)",
+        "Gravamen (Corrección del índice)",
+        `/instruments/records/${misread}`,
+      );
+      const listed = (await readFeed()) + JSON.stringify(await anybody.news("land", { record: "H1" }));
+      for (const number of hidden) assert.ok(!listed.includes(number), number);
+    },
+  );
+
+  await t.test("a change that takes the title says so, with the last day to object", async () => {
+    const title = await admin.record("land", "H1");
+    const change: Change[] = [
+      {
+        verb: "move",
+        from: { party: title.holders[0]?.party ?? "" },
+        to: { party: people.buyer.party },
+        share: [1, 1],
+      },
+    ];
+    const request = { about: ["land", "H1", "inherit"], change, instrument: "ab".repeat(32) } as const;
+    const {
+      application,
+      until = "",
+      reason,
+      message,
+    } = await county.apply(request, people.buyer, people.officer, people.senior);
+    assert.equal(reason, "NOTICE", message);
+
+    const [news, mail] = await assertNextAlert(
+      "Inheritance (change of owner)",
+      "Herencia (cambio de titular)",
+      `/land/applications/${application}`,
+    );
+    assert.equal(news.objectUntil, until);
+    const day = new Date(until).getUTCDate();
+    assert.match(mail, new RegExp(`último día para oponerse es el ${day} de `));
+    assert.match(await readFeed(), new RegExp(`last day to object is \\w+ ${day}, `));
+  });
+
+  await t.test("the audit accepts these alerts, and misses one that was deleted", async () => {
+    await server.close();
+    assert.deepEqual(await findingsOf({ data }), []);
+    edit(
+      join(data, "registers.db"),
+      "DELETE FROM deliveries WHERE news IN (SELECT id FROM news WHERE register = 'instruments')",
+    );
+    assert.match(String(await findingsOf({ data })), /neither queued nor sent/);
+  });
 });
 
 test("an alert waits while the copy is isolated, or its registers are closed", async (t) => {

@@ -6,7 +6,7 @@
 
 import { randomBytes, timingSafeEqual } from "node:crypto";
 import { AttestryError, encodeBase64Url, encodeUtf8 } from "@attestry/core";
-import type { NewFollow } from "@attestry/core/client";
+import type { NewFollow, RegisterNews } from "@attestry/core/client";
 import { runEvery } from "@attestry/core/internal/every";
 import { startOutbox } from "@attestry/core/internal/outbox";
 import { secondsPerDay } from "@attestry/core/internal/units";
@@ -25,6 +25,7 @@ import type { Viewer } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import { isRecordParty } from "../records/audience/viewer-grants.ts";
 import type { Delivery, NewsItem, RegisterStore, Subscription } from "../store/register-store.ts";
+import type { RegisterApplication } from "../store/state/application-state.ts";
 import { alertCheckWindowSeconds, followTargetsOf, newsOf, sentAlertSealContentOf } from "../store/state/due-alerts.ts";
 import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
 import { requireRecord } from "../store/state/register-context.ts";
@@ -38,6 +39,8 @@ import {
   listDueDeliveries,
   readNews,
 } from "../store/tables/news-queries.ts";
+import { landFollowersOf } from "../store/tables/stored-types.ts";
+import { showDocumentNews } from "../views/document-news.ts";
 import { checkSeesAllNews } from "../views/list-queries.ts";
 import { createRegisterView } from "../views/register-view.ts";
 import type { MailAlerts } from "./mail-alerts.ts";
@@ -73,6 +76,8 @@ export interface WebhookAlertsDeps {
   readonly baseUrl: () => string;
   /** Delivers the alerts of the same queue that go by mail. */
   readonly mailAlerts: Pick<MailAlerts, "deliver">;
+  /** The numbers of the titles in a land register that an instrument's step may affect. */
+  findAffectedTitles(context: ReadContext, application: RegisterApplication, register: string): Promise<string[]>;
   readonly gate: TaskGate;
   readonly logger: Logger;
 }
@@ -86,10 +91,16 @@ const retryPeriodSeconds = 3 * secondsPerDay;
 /** Seconds for which a delivery is reserved for one attempt. After that it is due again. */
 const reservationSeconds = 30;
 
+type RegisterSubscription = Subscription & { readonly register: string };
 type ReservedDelivery = Delivery & { readonly reservedUntil: number };
 const mailLimitDelaySeconds = 60;
 /** The most concurrent deliveries. An unanswered one occupies its slot until the timeout. */
 const concurrency = 256;
+
+function isDue(subscription: RegisterSubscription, application: RegisterApplication, { state }: NewsItem): boolean {
+  if (subscription.register === application.register) return followsAny(subscription, followTargetsOf(application));
+  return landFollowersOf(application, state).some(({ id }) => id === subscription.id);
+}
 
 export function createWebhookAlerts({
   context,
@@ -97,6 +108,7 @@ export function createWebhookAlerts({
   allowedNetworks,
   baseUrl,
   mailAlerts,
+  findAffectedTitles,
   gate,
   logger,
 }: WebhookAlertsDeps): WebhookAlerts {
@@ -116,7 +128,7 @@ export function createWebhookAlerts({
    * Finds a subscription in any register; undefined if it has ended.
    * @throws UNAVAILABLE_MISMATCH
    */
-  async function findSubscription(id: string): Promise<(Subscription & { readonly register: string }) | undefined> {
+  async function findSubscription(id: string): Promise<RegisterSubscription | undefined> {
     for (const register of context.ruleBook.registers) {
       const subscription = await reader.readSubscription(register, id);
       if (subscription !== undefined) return { ...subscription, register };
@@ -137,18 +149,48 @@ export function createWebhookAlerts({
   }
 
   /** Posts the event to the webhook. Returns the response's HTTP status, or 0 if there is no response. */
-  async function notify({ id, url }: Subscription, item: NewsItem): Promise<number> {
-    // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
-    const publicNews = await createRegisterView(context, item.register, anonymousViewer).showNews(item, baseUrl());
-    if (publicNews === undefined) return 204;
+  async function notify({ id, url }: Subscription, news: RegisterNews | undefined): Promise<number> {
+    if (news === undefined) return 204;
+    // After a restore, the ids of lost events are given out again, but the numbers of applications are not.
+    const messageId = [id, news.document?.register ?? [], news.application, news.type].flat().join(".");
     try {
-      // After a restore, the ids of lost events are given out again, but the numbers of applications are not.
-      return (await postMessage(url, id, `${id}.${item.application}.${publicNews.type}`, publicNews)).status;
+      return (await postMessage(url, id, messageId, news)).status;
     } catch (error) {
       if (!abortController.signal.aborted)
         logger.info({ err: error, follow: id }, "a register webhook could not be delivered");
       return 0;
     }
+  }
+
+  async function sendOwnEvent(
+    subscription: Subscription,
+    application: RegisterApplication,
+    item: NewsItem,
+  ): Promise<number> {
+    if (isMailbox(subscription.url))
+      return mailAlerts.deliver.sendEvent(subscription, application, item, abortController.signal);
+    // Subscribers get the public view: they are anonymous, and the register may have stopped being public since.
+    return notify(
+      subscription,
+      await createRegisterView(context, item.register, anonymousViewer).showNews(item, baseUrl()),
+    );
+  }
+
+  /** For an event of a recorder's instrument, to a follower of land. */
+  async function sendDocumentEvent(
+    subscription: RegisterSubscription,
+    application: RegisterApplication,
+    item: NewsItem,
+  ): Promise<number> {
+    // An incomplete index may lack the instrument, so the alert is tried again later.
+    if (!(await context.searchIndex.catchUp())) return 0;
+    const numbers = (await findAffectedTitles(context, application, subscription.register)).filter((number) =>
+      followsAny(subscription, [number]),
+    );
+    const titles = await reader.readRecords(subscription.register, numbers);
+    if (isMailbox(subscription.url))
+      return mailAlerts.deliver.sendDocument(subscription, titles, item, abortController.signal);
+    return notify(subscription, await showDocumentNews(context, titles, item, baseUrl()));
   }
 
   /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
@@ -162,17 +204,18 @@ export function createWebhookAlerts({
     )
       return;
     if (subscription === undefined) return endDelivery(store, delivery, now());
-    const application = row && (await reader.readApplication(subscription.register, row.application));
+    const register = context.ruleBook.registers.find((name) => name === row?.register) ?? subscription.register;
+    const application = row && (await reader.readApplication(register, row.application));
     const item = row && newsOf(row, application);
-    if (application === undefined || item === undefined || !followsAny(subscription, followTargetsOf(application))) {
+    if (application === undefined || item === undefined || !isDue(subscription, application, item)) {
       issuer.notaryState.log.mismatches.report({ part: "registers", kind: "subscription" });
       return endDelivery(store, delivery, now());
     }
     if (now() >= reservedUntil) return; // this notary was frozen, and another may have made the delivery
     const isMail = isMailbox(subscription.url);
-    const status = await (isMail
-      ? mailAlerts.deliver(subscription, application, item, abortController.signal)
-      : notify(subscription, item));
+    const status = await (item.register === subscription.register
+      ? sendOwnEvent(subscription, application, item)
+      : sendDocumentEvent(subscription, application, item));
     if (status === 0 && abortController.signal.aborted) return;
     const time = now();
     // A wave of alerts goes out at the mail server's pace. Growing delays would stretch it over days.
@@ -241,6 +284,7 @@ export function createWebhookAlerts({
       const target = record ?? wholeRegisterTarget;
       const subscription = { url, isEntitled: isRecordParty(viewer, followedRecords) || viewer.roles.length > 0 };
       await checkLimits(context, register, target, subscription);
+      await context.searchIndex.catchUp(); // a recording finds the title there, and does not wait for the index
       const id = encodeBase64Url(randomBytes(16));
       const challenge = encodeBase64Url(randomBytes(16));
       const { status, text } = await postMessage(url, id, id, {

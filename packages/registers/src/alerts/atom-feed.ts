@@ -1,8 +1,10 @@
-/** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it contains no personal data. */
+/** News of a register or a record as an Atom feed (RFC 4287), for feed readers; it names no person. */
 
 import type { RegisterNews } from "@attestry/core/client";
 import { escapeMarkup } from "@attestry/core/internal/markup";
+import type { TimeStyle } from "@attestry/notary/internal/pdf-text";
 import type { Shown } from "../model/viewer.ts";
+import { alertMailTexts, describeNews } from "./alert-mail-texts.ts";
 
 export interface AtomFeed {
   /** "Land register: record 4711" */
@@ -20,13 +22,10 @@ export interface AtomFeed {
   readonly staleReason?: string | undefined;
 }
 
-const eventLabels: Readonly<Record<RegisterNews["type"], string>> = {
-  lodged: "applied for",
-  registered: "registered",
-  refused: "refused or withdrawn",
-};
-
-export function renderAtomFeed({ title, origin, selfUrl, pageUrl, nextUrl, news, staleReason }: AtomFeed): string {
+export function renderAtomFeed(
+  { title, origin, selfUrl, pageUrl, nextUrl, news, staleReason }: AtomFeed,
+  style: TimeStyle,
+): string {
   const [newest] = news;
   const lines = [
     `<?xml version="1.0" encoding="utf-8"?>`,
@@ -43,25 +42,22 @@ export function renderAtomFeed({ title, origin, selfUrl, pageUrl, nextUrl, news,
     ...(nextUrl === undefined
       ? []
       : [`<link rel="next" type="application/atom+xml" href="${escapeMarkup(nextUrl)}"/>`]),
-    ...news.map((item) => renderEntry(origin, item)),
+    ...news.map((item) => renderEntry(origin, item, style)),
     `</feed>`,
   ];
   return `${lines.join("\n")}\n`;
 }
 
-function renderEntry(
-  origin: string,
-  { type, register, record, application, step, reason, time, link }: RegisterNews,
-): string {
-  const title = `${record}: ${step} ${eventLabels[type]}`;
-  const text =
-    type === "lodged"
-      ? `Somebody has applied for the step "${step}" on record ${record}. If it affects you and you did not expect it, object now.`
-      : `Application ${application} for the step "${step}" on record ${record} was ${type}${reason ? `: ${reason}` : "."}`;
+function renderEntry(origin: string, news: RegisterNews, style: TimeStyle): string {
+  const { type, register, document, application, reason, time, link } = news;
+  const alert = alertMailTexts[style.language].alerts[type === "recorded" ? "document" : type];
+  const [change, ...notice] = describeNews(news, style);
+  const title = `${alert.subject}. ${change}`;
+  const text = [alert.text, ...notice, ...(reason ? [reason] : [])].join(" ");
   return [
     `<entry>`,
     `<title>${escapeMarkup(title)}</title>`,
-    `<id>${toTagUri(origin, `/${register}/${application}/${type}`)}</id>`,
+    `<id>${toTagUri(origin, `/${document?.register ?? register}/${application}/${type}`)}</id>`,
     `<updated>${time}</updated>`,
     `<link rel="alternate" type="text/html" href="${escapeMarkup(link)}"/>`,
     `<summary>${escapeMarkup(text)}</summary>`,

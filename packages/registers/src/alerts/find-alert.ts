@@ -9,7 +9,7 @@ import {
   parseStepMeaning,
   profileLabelOf,
 } from "@attestry/core/internal/register";
-import { isGranted, recordsOf } from "@attestry/core/register";
+import { isGranted, type RecordState, recordsOf } from "@attestry/core/register";
 import { mustAnswerRequest } from "../applications/application-documents.ts";
 import { allSignersOf, signersOf } from "../applications/approvals.ts";
 import { canApprove } from "../applications/describe-application.ts";
@@ -20,6 +20,7 @@ import { type NewsItem, noteEventsOf, type OvertakenNote } from "../store/regist
 import { applyRemovals } from "../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
+import { showDocumentNews } from "../views/document-news.ts";
 import { createRegisterView, type RegisterView } from "../views/register-view.ts";
 import type { AlertKind } from "./alert-mail-texts.ts";
 import type { Mailbox } from "./mailbox.ts";
@@ -29,8 +30,10 @@ export interface Alert {
   readonly kind: AlertKind;
   /** Whether the subscriber may open the application's page. */
   readonly canOpenApplication: boolean;
-  /** For a watched name, what the public index shows: "Deed" and "Grantor: WREN, OTTO". */
-  readonly document?: { readonly kind: string | undefined; readonly party: string };
+  /** Set for a recorder's instrument. A watched name has what the public index shows: "Deed" and "Grantor: WREN, OTTO". */
+  readonly document?: { readonly kind?: string | undefined; readonly party?: string };
+  /** The event as the public sees it. */
+  readonly news?: RegisterNews | undefined;
 }
 
 /** An event, with what the subscriber may see of its register. */
@@ -56,23 +59,48 @@ export async function findAlert(
 ): Promise<Alert | undefined> {
   if (await hasEndedKey(context, mailbox)) return undefined;
 
-  const { register, step } = application;
+  const { register } = application;
   const viewer = await withRemovals(context, register, withParties(anonymousViewer, mailbox.parties));
   const view = createRegisterView(context, register, viewer);
   const facts = { context, mailbox, application, item, view, profile: await context.profiles.readParsed(register) };
 
   if (mailbox.name !== undefined) return findNameAlert(facts, mailbox.name.text);
   const note = noteEventsOf(application).get(item.state);
-  if (note !== undefined) return note.kind === "overtaken" ? findOvertakenAlert(facts, note) : findRequestAlert(facts);
+  if (note?.kind === "request") return findRequestAlert(facts);
 
   const news = await view.showNews(item, "");
-  const { origin, isImported } = parseStepMeaning(step);
+  const signerAlert = note?.kind === "overtaken" ? await findOvertakenAlert(facts, note) : undefined;
+  // The others hear of an overtaken application only if it has a notice period, which may have started again.
+  const isForFollowers = note === undefined || news?.objectUntil !== undefined;
+  const alert = signerAlert ?? (isForFollowers ? await findChangeAlert(facts, news?.type) : undefined);
+  if (alert === undefined || mailbox.parties.length === 0) return alert && { ...alert, news };
+  return { ...alert, news: await createRegisterView(context, register, anonymousViewer).showNews(item, "") };
+}
+
+/** For a recorder's instrument on followed land. Whoever follows by a key hears only while they have a right there. */
+export async function findDocumentAlert(
+  context: ReadContext,
+  mailbox: Mailbox,
+  titles: readonly RecordState[],
+  item: NewsItem,
+): Promise<Alert | undefined> {
+  if (await hasEndedKey(context, mailbox)) return undefined;
+
+  const ownTitles = titles.filter((title) => mailbox.record !== undefined || isRecordParty(mailbox, [title]));
+  const news = await showDocumentNews(context, ownTitles, item, "");
+  return news && { ...alertWithPage("document"), document: {}, news };
+}
+
+/** @param event undefined if the subscriber may not see the application */
+async function findChangeAlert(facts: AlertFacts, event: NewsType): Promise<Alert | undefined> {
+  const { mailbox, application, item } = facts;
+  const { origin, isImported } = parseStepMeaning(application.step);
   // A feed's step is registered at once, so nobody could object to it.
   if (origin === "feed" && item.state !== "registered") return undefined;
   const isFeedChange = origin === "feed" && !isImported;
 
-  if (mailbox.record !== undefined) return news && alertWithPage(isFeedChange ? "changed" : news.type);
-  return findKeyAlert(facts, news?.type, isFeedChange);
+  if (mailbox.record !== undefined) return event && alertWithPage(isFeedChange ? "changed" : event);
+  return findKeyAlert(facts, event, isFeedChange);
 }
 
 async function findNameAlert(facts: AlertFacts, name: string): Promise<Alert | undefined> {

@@ -10,7 +10,7 @@ import type { MailSubscription } from "@attestry/core/client";
 import { hasCounter } from "@attestry/core/internal/register";
 import { secondsPerDay } from "@attestry/core/internal/units";
 import { isGranted } from "@attestry/core/register";
-import { isMailAddress, mailRefusalOf } from "@attestry/notary/internal/notices";
+import { isPublicMailAddress, mailRefusalOf } from "@attestry/notary/internal/notices";
 import { createRateLimiter } from "@attestry/platform/internal/http";
 import { countRows } from "@attestry/platform/internal/sql";
 import { findKnownParty } from "../applications/stranger-applications.ts";
@@ -159,7 +159,7 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
           "NOT_FOUND",
           'This notary sends no alerts by mail. Its operator can set "alerts" in notices.json.',
         );
-      if (!isMailAddress(address))
+      if (!isPublicMailAddress(address))
         throw new AttestryError("MALFORMED_REQUEST", "That is not a mail address such as name@example.org.");
       if (name !== undefined) await checkName(register, name, number);
       else if (number === undefined && parties.length === 0)
@@ -204,6 +204,8 @@ export function createMailAlerts(deps: MailAlertDeps): MailAlerts {
       if (mailbox === undefined || mailbox.askedAt + linkTtlSeconds < now())
         throw new AttestryError("NOT_FOUND", "This link is incomplete or has expired. Ask for alerts again.");
       const { registers } = context.ruleBook;
+      // A recording finds the title in the search index, and does not wait for that index.
+      if (mailbox.record !== undefined) await context.searchIndex.catchUp();
       const targetsByRegister = await Promise.all(registers.map((register) => findTargets(register, mailbox)));
       const isEntitled = targetsByRegister.some(([, hasRight]) => hasRight);
       await context.transact(async (tx) => {

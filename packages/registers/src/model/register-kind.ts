@@ -48,7 +48,10 @@ export interface RegisterKind<Context> {
   /** What the holder of a file learns. @param steps those that the search index has for the file */
   describeDocument(context: Context, lookup: DocumentLookup, steps: readonly HistoryStep[]): Promise<DocumentAnswers>;
   /** What the public sees of the other records that an extract lists. */
-  readExtractLists(context: Context, record: RegisterRecord): Promise<ExtractLists>;
+  readExtractLists(
+    context: Context,
+    record: Pick<RecordState, "register" | "number" | "parcels">,
+  ): Promise<ExtractLists>;
   /** Whether a record is numbered when it is recorded, and not by its application. */
   readonly numbersOnRecording: boolean;
 

@@ -7,6 +7,7 @@ import { nameMatches } from "../fields/names/compare-names.ts";
 import { billSchema } from "./counter-schemas.ts";
 import {
   behindSchema,
+  bilingualSchema,
   incompleteSchema,
   nameSchema,
   optionalFlag,
@@ -63,7 +64,6 @@ export const lostNumbersSchema = Type.Array(
   }),
 );
 
-const bilingualSchema = Type.Object({ en: Type.String(), es: Type.String() });
 const laterInstrumentsSchema = Type.Optional(
   Type.Array(
     defineResource("LaterInstrument", "An instrument that refers to an earlier one. A hidden one is left out", {

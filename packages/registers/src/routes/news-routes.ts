@@ -1,5 +1,6 @@
 /** Public application events: as JSON, as Atom feeds, and through webhooks. */
 
+import { hash } from "node:crypto";
 import { requestOriginOf } from "@attestry/notary/internal/routes";
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance, FastifyReply, FastifyRequest } from "fastify";
@@ -15,6 +16,7 @@ import { viewerOf } from "./request-viewer.ts";
 import { findListStaleReason } from "./stale-responses.ts";
 import {
   behindSchema,
+  bilingualSchema,
   nameSchema,
   recordNumberSchema,
   recordParams,
@@ -31,15 +33,24 @@ const newsQuery = defineResource(
   { record: Type.Optional(recordNumberSchema), after: Type.Optional(idSchema), before: Type.Optional(idSchema) },
   strict,
 );
-const feedQuery = Type.Object({ before: Type.Optional(idSchema) }, strict);
+const feedQuery = Type.Object({ before: Type.Optional(idSchema), lang: Type.Optional(oneOf(["en", "es"])) }, strict);
 
 const newsItemSchema = defineResource("RegisterNews", "What has become of an application; ids count up", {
   id: idSchema,
-  type: oneOf(["lodged", "registered", "refused"]),
+  type: oneOf(["lodged", "registered", "refused", "recorded"]),
   register: Type.String(),
   record: Type.String(),
   application: idSchema,
   step: Type.String(),
+  label: { ...bilingualSchema, description: "The kind of change in plain words" },
+  place: Type.Optional(Type.String({ description: "The land's address, if it is public" })),
+  objectUntil: Type.Optional({ ...timeSchema, description: "When the notice period ends" }),
+  document: Type.Optional(
+    Type.Object(
+      { register: Type.String(), number: Type.String() },
+      { description: "For the type `recorded`: the recorder's instrument, to which `application` and `step` belong" },
+    ),
+  ),
   reason: Type.Optional(Type.String()),
   time: timeSchema,
   link: Type.String(),
@@ -71,7 +82,8 @@ export function addNewsRoutes(
     config: { limit: registerLimits.lookUp },
     schema: {
       summary: "List application events, newest first",
-      description: "At most 100. An application appears once one of its parties has signed it.",
+      description:
+        "At most 100. An application appears once one of its parties has signed it. The events of a title include the recorder's documents on its land.",
       params: registerParams,
       querystring: newsQuery,
       response: { 200: newsList },
@@ -91,7 +103,7 @@ export function addNewsRoutes(
     record?: string,
   ): Promise<FastifyReply> {
     const baseUrl = baseUrlOf(request);
-    const { before } = request.query;
+    const { before, lang: language = "en" } = request.query;
     const news = await registers.listNews(register, { record, before }, baseUrl, anonymousViewer);
     const behindReason = await findListStaleReason({ notary, registers }, register);
     const title = registers.titleOf(register);
@@ -101,17 +113,22 @@ export function addNewsRoutes(
         ? `${baseUrl}/registers?in=${encodedRegister}`
         : `${baseUrl}/registers/${encodedRegister}/records/${encodeURIComponent(record)}`;
     const feedUrl = new URL(request.url, baseUrl);
-    feedUrl.search = "";
-    const feed = renderAtomFeed({
-      title: record === undefined ? title : `${title}: ${record}`,
-      origin: notary.origin,
-      selfUrl: feedUrl.href,
-      pageUrl,
-      nextUrl: news.length < maxNewsItems() ? undefined : `${feedUrl.href}?before=${news.at(-1)?.id}`,
-      news,
-      staleReason: behindReason,
-    });
-    const etag = `W/"${news[0]?.id ?? 0}-${before ?? ""}${behindReason === undefined ? "" : "-behind"}"`;
+    feedUrl.searchParams.delete("before");
+    const nextUrl = new URL(feedUrl);
+    nextUrl.searchParams.set("before", String(news.at(-1)?.id));
+    const feed = renderAtomFeed(
+      {
+        title: record === undefined ? title : `${title}: ${record}`,
+        origin: notary.origin,
+        selfUrl: feedUrl.href,
+        pageUrl,
+        nextUrl: news.length < maxNewsItems() ? undefined : nextUrl.href,
+        news,
+        staleReason: behindReason,
+      },
+      { language, timeZone: notary.timeZone },
+    );
+    const etag = `"${hash("sha256", feed, "base64url")}"`;
     reply.header("etag", etag);
     if (request.headers["if-none-match"] === etag) return reply.code(304).send();
     return reply.type("application/atom+xml; charset=utf-8").send(feed);

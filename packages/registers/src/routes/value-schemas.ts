@@ -65,3 +65,5 @@ export const correctionSetSchema = Type.Optional({
   ...positiveIntSchema,
   description: "For the corrections of a whole import: the first application of their set",
 });
+
+export const bilingualSchema = Type.Object({ en: Type.String(), es: Type.String() });

@@ -19,6 +19,7 @@ import { isPending, type RegisterApplication } from "../store/state/application-
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ApplicationFilter } from "../store/tables/application-queries.ts";
+import { listDocumentNews } from "./document-news.ts";
 import type { RegisterView } from "./register-view.ts";
 
 export interface ApplicationPage {
@@ -195,14 +196,34 @@ export interface NewsQuery {
 /** Maximum events per response. */
 export const maxNewsItems: () => number = definePageSize(100);
 
-/** Newest first. A party gets the events of its own applications on one record. @throws POLICY_FORBIDDEN */
+/**
+ * Newest first. A party gets the events of its own applications on one record. The news of land includes the recorder's
+ * documents on that land.
+ * @throws POLICY_FORBIDDEN
+ */
 export async function listNews(
-  { reader }: ReadContext,
+  context: ReadContext,
   view: RegisterView,
   query: NewsQuery,
   baseUrl: string,
 ): Promise<Shown<RegisterNews>[]> {
   if (view.viewer.parties.length === 0 || query.record === undefined) checkSeesAllNews(view);
+  const ownNews = await listOwnNews(context, view, query, baseUrl);
+  if (query.record === undefined || !isPublicRegister(view.rules)) return ownNews;
+
+  const limit = maxNewsItems();
+  const [land] = await context.reader.readIntactRecords(view.rules.register, [query.record]);
+  const documentNews =
+    land && (await listDocumentNews(context, land, query, { baseUrl, limit }).catch(skipMismatch([])));
+  return [...ownNews, ...(documentNews ?? [])].sort((a, b) => b.id - a.id).slice(0, limit);
+}
+
+async function listOwnNews(
+  { reader }: ReadContext,
+  view: RegisterView,
+  query: NewsQuery,
+  baseUrl: string,
+): Promise<Shown<RegisterNews>[]> {
   const results: Shown<RegisterNews>[] = [];
   for (let { before } = query; ;) {
     const { knownItems: page } = await reader.listNews(view.rules.register, { ...query, before }, maxNewsItems());

@@ -67,6 +67,7 @@ import {
   withKnownNames,
 } from "./approver-view.ts";
 import { toVisibleNews } from "./news-view.ts";
+import { findOfficialNames } from "./official-names.ts";
 import { withOwnRequests } from "./own-requests.ts";
 import { addSummaryTexts } from "./summary-texts.ts";
 
@@ -360,8 +361,9 @@ export function createRegisterView(context: ReadContext, register: string, viewe
       const description = await describeApplication(application, listVisibleWarningCodes(relation));
       const names = await readVisibleNames(context, relation);
       const affected = await listAffectedApplications(context, relation);
-      const state = { ...toVisibleApplication(description, relation), ...names, ...affected };
       const values = await readVisibleValues(context, relation);
+      const officialNames = await findOfficialNames(context, relation, { ...names, values });
+      const state = { ...toVisibleApplication(description, relation), ...names, ...affected, ...officialNames };
       return markAsShown(values.length > 0 || isGranted(relation.grants, "field") ? { ...state, values } : state);
     },
     async showApplicationSummary(application, withTexts) {
@@ -382,7 +384,7 @@ export function createRegisterView(context: ReadContext, register: string, viewe
     async showNews(row, baseUrl) {
       const application = await reader.readApplication(register, row.application);
       const relation = application && (await findViewerRelation(application));
-      const news = relation && toVisibleNews(row, relation, baseUrl);
+      const news = relation && (await toVisibleNews(context, row, relation, baseUrl));
       return news && markAsShown(news);
     },
     async showOrder({ reason, ...order }, outcomes = []) {

@@ -27,6 +27,11 @@ export function isMailAddress(text: unknown): text is string {
   return typeof text === "string" && /^[\w.!#$%&'*+/=?^`{|}~-]{1,64}@[a-z\d]([a-z\d.-]{0,251}[a-z\d])?$/i.test(text);
 }
 
+/** For an address that a member of the public types. Only an operator may mean a host without a dot, such as `localhost`. */
+export function isPublicMailAddress(text: string): boolean {
+  return isMailAddress(text) && /@([a-z\d-]+\.)+[a-z][a-z\d-]+$/i.test(text);
+}
+
 type MailServer = Pick<MailConfig, "host" | "port" | "tls">;
 
 interface OauthSettings {

@@ -51,6 +51,8 @@ export function MailForm({ words, register, record, onSent }: MailAlertsProps): 
             type="email"
             autocomplete="email"
             required
+            pattern=".+@.+\.[^.]{2,}"
+            title={words.errors.MALFORMED_REQUEST}
             value={address}
             onInput={(event) => setAddress(event.currentTarget.value)}
           />

@@ -231,7 +231,8 @@ export const terms = {
   mail: {
     heading: "Alerts by email",
     ownRecordsIntro: "Get an email when your approval is needed, and when someone applies for a change to your titles.",
-    record: "Get an email when someone applies for a change to this record, while there is still time to object.",
+    record:
+      "Get an email when someone applies for a change to this record, while there is still time to object. For land, you also hear of each document that is recorded against the parcel.",
     address: "Your email address",
     hint: "It is stored encrypted, and used only for these alerts. Every alert has a link to unsubscribe.",
     submit: "Send me alerts",

@@ -228,7 +228,7 @@ export const terms: typeof en = {
     ownRecordsIntro:
       "Reciba un correo cuando se necesite su aprobación y cuando alguien solicite un cambio en sus títulos.",
     record:
-      "Reciba un correo cuando alguien solicite un cambio en esta inscripción, cuando todavía hay tiempo de oponerse.",
+      "Reciba un correo cuando alguien solicite un cambio en esta inscripción, cuando todavía hay tiempo de oponerse. Si es un inmueble, también sabrá de cada documento que se inscriba sobre la parcela.",
     address: "Su dirección de correo electrónico",
     hint: "Se guarda cifrada y solo se usa para estos avisos. Cada uno trae un enlace para cancelarlos.",
     submit: "Enviarme avisos",

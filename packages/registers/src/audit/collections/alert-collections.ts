@@ -23,6 +23,7 @@ import { createSubscriptionReader, followsAny } from "../../store/state/subscrip
 import { readNews } from "../../store/tables/news-queries.ts";
 import { nextId, queuedDeliveryState } from "../../store/tables/news-rows.ts";
 import type { RegisterTables } from "../../store/tables/register-schema.ts";
+import { landFollowersOf } from "../../store/tables/stored-types.ts";
 import { declareTable } from "./declare-table.ts";
 import type { RegisterInspector } from "./register-inspector.ts";
 
@@ -102,6 +103,7 @@ export const deliveriesCollection: ItemCollection<RegisterTables["deliveries"], 
     if (stored !== undefined && !(await isQueuedOrSent(stored, event, inspector.hasValidSeal))) return unexpectedRow;
     if (application === unproved) return { status: "any" };
     if (stored !== undefined) {
+      if (landFollowersOf(application, event.state).some(({ id }) => id === follow)) return { status: "any" };
       const subscription = (await inspector.readItems("subscription", event.register, [follow])).get(follow);
       if (subscription === unproved) return { status: "any" };
       return subscription && followsAny(subscription, followTargetsOf(application)) ? { status: "any" } : unexpectedRow;

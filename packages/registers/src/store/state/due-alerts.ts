@@ -1,7 +1,7 @@
 /**
  * Works out from proved state which alerts must exist: one for each event of an application and each subscription that
- * followed one of its records before the application was lodged. Such an alert is either queued, or sealed by the
- * notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
+ * followed one of its records before the application was lodged, or that follows an instrument's land. Such an alert is
+ * either queued, or sealed by the notary as sent. So deleting or editing rows can repeat an alert, but not drop it unnoticed.
  */
 
 import { secondsPerDay } from "@attestry/core/internal/units";
@@ -10,7 +10,7 @@ import type { SealCheck, SealedContent } from "@attestry/platform/internal/keys"
 import { selectRows } from "@attestry/platform/internal/sql";
 import { type Delivery, type NewsItem, noteEventsOf, type RegisterStore, timeOfEvent } from "../register-store.ts";
 import type { RegisterTables } from "../tables/register-schema.ts";
-import { partyTargetsOf } from "../tables/stored-types.ts";
+import { landFollowersOf, partyTargetsOf } from "../tables/stored-types.ts";
 import type { RegisterApplication } from "./application-state.ts";
 import { type SubscriptionReader, wholeRegisterTarget } from "./subscriptions.ts";
 
@@ -83,9 +83,10 @@ export async function findMissingAlerts(
   const events = eventsOf(application).filter(({ time }) => time > now - alertCheckWindowSeconds);
   const targets = followTargetsOf(application);
   const followers = events.length === 0 ? [] : await listFollowers(register, targets);
-  if (followers.length === 0) return [];
   const missingAlerts = [];
   for (const event of events) {
+    const landFollowers = landFollowersOf(application, event.state);
+    if (followers.length === 0 && landFollowers.length === 0) continue;
     const [row] = await selectRows(store, "news", { register, application: number, state: event.state });
     const servedFollowers = new Set<string>();
     for (const delivery of row === undefined ? [] : await selectRows(store, "deliveries", { news: row.id }))
@@ -93,6 +94,9 @@ export async function findMissingAlerts(
     const unservedFollowers = followers.filter((id) => !servedFollowers.has(id));
     for (const { id, followed } of await readSubscriptions(register, unservedFollowers))
       if (followed.some(({ record, afterNumber }) => targets.includes(record) && number > afterNumber))
+        missingAlerts.push({ follow: id, news: row?.id });
+    for (const { register: landRegister, id } of landFollowers)
+      if (!servedFollowers.has(id) && (await readSubscriptions(landRegister, [id])).length > 0)
         missingAlerts.push({ follow: id, news: row?.id });
   }
   return missingAlerts;

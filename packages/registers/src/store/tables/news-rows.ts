@@ -4,7 +4,13 @@ import { insertRows, runPrepared, splitIntoBatches } from "@attestry/platform/in
 import { limitRows, selectMax } from "@attestry/platform/internal/sql";
 import { timeOfEvent } from "./application-events.ts";
 import type { RegisterSql } from "./store-types.ts";
-import { type Delivery, type NewsItem, partyTargetsOf, type StoredApplication } from "./stored-types.ts";
+import {
+  type Delivery,
+  landFollowersOf,
+  type NewsItem,
+  partyTargetsOf,
+  type StoredApplication,
+} from "./stored-types.ts";
 
 /**
  * Stores the event, unless it is stored already, and queues its alerts. A
@@ -15,7 +21,7 @@ export async function addNews(
   state: NewsItem["state"],
   application: StoredApplication,
 ): Promise<void> {
-  const { register, record, number, step, reason } = application;
+  const { register, record, number, reason } = application;
   const { db } = sql;
   const earlierEvents = await runPrepared(sql, "states in news", [register, number], ([register, number]) =>
     db.selectFrom("news").select("state").where("register", "=", register).where("application", "=", number),
@@ -26,12 +32,23 @@ export async function addNews(
   const newsRow = { id, register, record, application: number, state, reason: state === "refused" ? reason : "", time };
   await insertRows(sql, "news", [newsRow]);
 
+  const landFollowers = landFollowersOf(application, state).map((follower) => follower.id);
+  await addDeliveries(
+    sql,
+    [...(await findSubscriptions(sql, application)), ...landFollowers].map((follow) => ({ follow, news: id })),
+  );
+}
+
+/** The ids of the subscriptions in the application's own register that follow it. */
+async function findSubscriptions(sql: RegisterSql, application: StoredApplication): Promise<Set<string>> {
+  const { register, record, number, step } = application;
+  const { db } = sql;
   const selectFollowers = (register: string) =>
     db.selectFrom("followed").select("follow").where("register", "=", register);
   const [anyFollower] = await runPrepared(sql, "any follower", [register], ([register]) =>
     limitRows(sql.dialect, selectFollowers(register).orderBy("record"), 1),
   );
-  if (anyFollower === undefined) return;
+  if (anyFollower === undefined) return new Set();
   const otherRecordQuery = db.selectFrom("also_about").select("record").where("register", "=", register);
   const records = [
     "",
@@ -43,10 +60,7 @@ export async function addNews(
   for (const chunk of splitIntoBatches(sql.dialect, targets))
     for (const { follow } of await selectFollowers(register).where("record", "in", chunk).execute())
       subscriptionIds.add(follow);
-  await addDeliveries(
-    sql,
-    [...subscriptionIds].map((follow) => ({ follow, news: id })),
-  );
+  return subscriptionIds;
 }
 
 /** The state of an alert that is not sent yet. */

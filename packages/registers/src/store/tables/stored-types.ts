@@ -59,6 +59,13 @@ export type ApplicationNote =
   | { readonly kind: "request"; readonly text: string; readonly time: number }
   /** The pseudo record numbers under which somebody follows a name in the step (`alerts/name-alerts.ts`). */
   | { readonly kind: "names"; readonly followed: readonly string[]; readonly time: number }
+  /** The subscriptions in a land register that may follow an instrument's land (`kinds/recorder/land-followers.ts`). */
+  | {
+      readonly kind: "land-followers";
+      readonly register: string;
+      readonly followers: readonly string[];
+      readonly time: number;
+    }
   /** An official's answer to a question about the dates (`applications/questions.ts`). */
   | {
       readonly kind: "answer";
@@ -233,6 +240,17 @@ export const partyTargetOf = (party: RegisterParty): string => `key:${party}`;
 export function partyTargetsOf({ applicant, change }: Step, notes: readonly ApplicationNote[] = []): string[] {
   const names = notes.flatMap((note) => (note.kind === "names" ? note.followed : []));
   return [...[...new Set([applicant, ...partiesIn(change)])].map(partyTargetOf), ...names];
+}
+
+/** The subscriptions in other registers that are told when an instrument's step is registered. */
+export function landFollowersOf(
+  { notes = [] }: Pick<StoredApplication, "notes">,
+  event: string,
+): { readonly register: string; readonly id: string }[] {
+  if (event !== "registered") return [];
+  return notes.flatMap((note) =>
+    note.kind === "land-followers" ? note.followers.map((id) => ({ register: note.register, id })) : [],
+  );
 }
 
 export const byRecord = (a: { record: string }, b: { record: string }): number => (a.record < b.record ? -1 : 1);

@@ -2,6 +2,7 @@
 import type { VNode } from "preact";
 import { useEffect } from "preact/hooks";
 import { ShareButtons } from "../../../parts/share-buttons.tsx";
+import { useShell } from "../../../shell.ts";
 import type { RegisterWords } from "../display-context.ts";
 import { MailAlerts } from "../mail-alerts.tsx";
 import { feedHref } from "../register-hrefs.ts";
@@ -15,7 +16,8 @@ export interface FollowRecordProps {
 
 export function FollowRecord({ words, register, number }: FollowRecordProps): VNode {
   const { follow, terms } = words;
-  const href = new URL(feedHref(register, number), location.href).href;
+  const { language } = useShell();
+  const href = new URL(feedHref(register, number) + (language === "en" ? "" : `?lang=${language}`), location.href).href;
   useEffect(() => {
     const link = document.createElement("link"); // where feed readers look for it
     Object.assign(link, { rel: "alternate", type: "application/atom+xml", href });
