@@ -64,14 +64,17 @@ test("steps are named in words, with who acted for whom; a step of an office's o
   for (const text of [
     "Mortgage or easement: application 8",
     "First registration: application 7",
-    "Dealing by power of attorney: application 7",
+    "Sale, mortgage or release by power of attorney: application 7",
     "The conveyancer acted for those without a passkey, on a power of attorney.",
     "Re survey: application 7",
     "Bailiff acted for those without a passkey, on a decree.",
     "Constructor: application 7",
   ])
     assert.ok(land.includes(text), text);
-  assert.match(await printed("land", "es"), /Acto mediante poder: .*El agente de cierre actuó por .* con un poder\./);
+  assert.match(
+    await printed("land", "es"),
+    /Venta, hipoteca o cancelación mediante poder: .*El agente de cierre actuó por .* con un poder\./,
+  );
   assert.match(await printed("births", "en"), /Registration of the birth: /);
 });
 

@@ -2,7 +2,13 @@ import assert from "node:assert/strict";
 import { globSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { test } from "node:test";
-import { checkProfile, ordinaryStepsOf, parseProfile, renameRules } from "@attestry/core/internal/register";
+import {
+  checkProfile,
+  ordinaryStepsOf,
+  parseProfile,
+  profileLabelOf,
+  renameRules,
+} from "@attestry/core/internal/register";
 import { parseRules } from "@attestry/core/register";
 import { listServerSources, repositoryRoot } from "../../../../server/test-kit/server-sources.ts";
 import { loadTemplates, templateComparisonsFor } from "./templates.ts";
@@ -19,6 +25,18 @@ test("each template's profile fits its rules, and names every step and state in 
       ...rules.states.filter((state) => profile.states[state]?.label?.es === undefined),
     ];
     assert.deepEqual(unnamed, [], name);
+  }
+});
+
+test("each step of each template has plain words for pages, alerts and extracts, in both languages", () => {
+  const internalWords = /\b(charge|discharge|dealing|postpone|lodge|keeper|take over|by name|feed)\b/i;
+  for (const { name, ...texts } of loadTemplates().values()) {
+    const profile = parseProfile(texts.profile);
+    for (const step of Object.keys(parseRules(texts.rules).steps)) {
+      const [en = "", es] = ["en", "es"].map((language) => profileLabelOf(profile, "steps", step, language));
+      assert.doesNotMatch(en, internalWords, `${name}: ${step}`);
+      assert.notEqual(es, en, `${name}: ${step} has no words, so both languages show its name`);
+    }
   }
 });
 
