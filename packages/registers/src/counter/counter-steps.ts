@@ -80,7 +80,7 @@ export async function registerCounterStep(
   if (rules.ledger !== undefined)
     throw new AttestryError(
       "POLICY_FORBIDDEN",
-      "A recording desk gives its numbers at once, so its register cannot be on a ledger.",
+      "A recording desk gives its numbers at once, so its register cannot be on a ledger. Ask your administrator to follow the warning that the server shows at its start.",
     );
   const draft = createChangeDraft(tidyText);
   const change: Change[] = [
