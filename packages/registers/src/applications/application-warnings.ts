@@ -231,7 +231,8 @@ async function findChargeWarnings({ rules, step, readRecord }: WarningInput): Pr
 }
 
 function findDeadlineWarnings({ context, decision }: WarningInput): ApplicationWarning[] {
-  if (decision.decision !== "wait" || decision.missing.length === 0 || decision.until === undefined) return [];
+  if (decision.decision !== "wait" || decision.reason === "NOTICE") return [];
+  if (decision.missing.length === 0 || decision.until === undefined) return [];
   const secondsLeft = decision.until - context.now();
   if (secondsLeft > deadlineWarningSeconds) return [];
   const day = formatLocalDay(decision.until, context.timeZone ?? "UTC");

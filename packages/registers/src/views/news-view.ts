@@ -6,7 +6,6 @@ import { toIsoTime } from "@attestry/platform/internal/system";
 import { toApprovalInput } from "../applications/approvals.ts";
 import { createEvaluator } from "../applications/evaluator.ts";
 import { findTaking } from "../applications/takings/guard-taking.ts";
-import { noticeDays } from "../applications/takings/settled-rules.ts";
 import { locationFieldsOf } from "../fields/place-fields.ts";
 import { readVisibility } from "../records/audience/read-visibility.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
@@ -108,7 +107,8 @@ async function findNoticeEnd(
   if (state !== "waiting") return undefined;
 
   const input = await createEvaluator(context, rules).buildDecisionInput(step, toApprovalInput(application));
-  const takingDays = (await findTaking(context, input))?.isConfirmed === false ? noticeDays : 0;
-  const days = Math.max(rules.steps[step.name]?.notice ?? 0, takingDays);
-  return days === 0 ? undefined : deadline(step.at.time, days, rules.holidays);
+  const taking = await findTaking(context, input);
+  const days = rules.steps[step.name]?.notice ?? 0;
+  const takingEnd = taking?.isConfirmed ? undefined : taking?.noticeEnd;
+  return days === 0 ? takingEnd : Math.max(deadline(step.at.time, days, rules.holidays), takingEnd ?? 0);
 }

@@ -113,7 +113,8 @@ test("two officials alone cannot take a right at once", async (t) => {
   async function changeRules(edit: (file: ReturnType<typeof JSON.parse>) => void): Promise<void> {
     const file = JSON.parse((await admin.rules("land")).text);
     edit(file);
-    const { id } = (await admin.proposeRules("land", JSON.stringify({ ...file, approvals: undefined }))).proposal ?? assert.fail();
+    const { id } =
+      (await admin.proposeRules("land", JSON.stringify({ ...file, approvals: undefined }))).proposal ?? assert.fail();
     for (const { sign } of [officer, senior]) await admin.approveRules("land", id, await sign(id));
   }
 
@@ -230,18 +231,32 @@ test("two officials alone cannot take a right at once", async (t) => {
     await office.open("land", soleTitle),
     await office.open("land", soleTitle),
   ];
-  const puppets = { clerk: createPerson(), conveyancer: createPerson(), court: createPerson(), surveyor: createPerson() };
+  const puppets = {
+    clerk: createPerson(),
+    conveyancer: createPerson(),
+    court: createPerson(),
+    surveyor: createPerson(),
+  };
 
   await t.test("new officials and new rules are no shortcut", async () => {
     await changeRules(({ officials, entries, steps }) => {
       for (const [name, { party }] of Object.entries(puppets)) officials[name].push(party);
       Object.assign(entries, { lease: { stops: ["merge"] } });
-      steps.tidy = { from: ["open"], needs: ["applicant", "officer"], change: ["move", "add lease", "end mortgage", "end lien"], ground: "order" };
+      steps.tidy = {
+        from: ["open"],
+        needs: ["applicant", "officer"],
+        change: ["move", "add lease", "end mortgage", "end lien"],
+        ground: "order",
+      };
     });
 
     const signers = [officer, senior, ...Object.values(puppets)];
-    const takings = (await listRoutes()).filter(({ name }) => /move|close|ranks|end (mort|lien|not)|add (mort|lease)|owner/.test(name));
-    const routes = sampleCases(takings, 10).concat(takings.filter(({ name }) => /^(tidy|dealing-on-paper|carry)/.test(name)));
+    const takings = (await listRoutes()).filter(({ name }) =>
+      /move|close|ranks|end (mort|lien|not)|add (mort|lease)|owner/.test(name),
+    );
+    const routes = sampleCases(takings, 10).concat(
+      takings.filter(({ name }) => /^(tidy|dealing-on-paper|carry)/.test(name)),
+    );
     const waiting = namesOf((await tryEvery(async () => appointedAfter, signers, routes)).get("NOTICE"));
     for (const name of ["tidy: move", "tidy: add lease", "dealing-on-paper: move", "carry-out-order: move"])
       assert.ok(waiting.includes(name), `${name} is not among ${waiting}`);
@@ -253,7 +268,11 @@ test("two officials alone cannot take a right at once", async (t) => {
       await sign(await takeByCorrection(unopposed), officer, senior),
     ];
     const objector = createPerson();
-    await anybody.object("land", contested.application, await answer(objector, "objection", hashOf(contested), "Mine."));
+    await anybody.object(
+      "land",
+      contested.application,
+      await answer(objector, "objection", hashOf(contested), "Mine."),
+    );
     await assert.rejects(admin.setAside("land", contested.application, objector.party, "Unfounded."), /must withdraw/);
     assert.equal((await sign(contested, puppets.court)).reason, "OBJECTION");
 
@@ -268,6 +287,19 @@ test("two officials alone cannot take a right at once", async (t) => {
   await t.test("an appointment counts after the notice period", async () => {
     const state = await sign(await takeByCorrection(appointedAfter), officer, senior, puppets.conveyancer);
     assert.equal(state.state, "registered");
+  });
+
+  await t.test("a notice period does not run while the register is not public", async () => {
+    const title = await office.open("land", soleTitle);
+    const { visibility } = JSON.parse((await admin.rules("land")).text);
+    await changeRules((file) => Object.assign(file, { visibility: { ...visibility, public: [] } }));
+    const hidden = await sign(await takeByCorrection(title), officer, senior);
+    assert.equal(hidden.reason, "APPROVALS");
+
+    offsetMs += 14 * dayMs;
+    await changeRules((file) => Object.assign(file, { visibility }));
+    const { until = "" } = await sign(await admin.application("land", hidden.application), officer, senior);
+    assert.ok(Date.parse(until) > Date.now() + offsetMs + 18 * dayMs, until);
   });
 
   await office.audit();

@@ -10,7 +10,6 @@ import { parseStepMeaning } from "@attestry/core/internal/register";
 import {
   type Decision,
   type DecisionInput,
-  deadline,
   evaluateStep,
   type Missing,
   preview,
@@ -19,7 +18,7 @@ import {
 } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { findDispossessed } from "./lost-rights.ts";
-import { findSettledRules, listOutsideSigners, noticeDays } from "./settled-rules.ts";
+import { findNoticeEnd, findSettledRules, listOutsideSigners, noticeDays } from "./settled-rules.ts";
 import { redoesWholeImport } from "./whole-import.ts";
 
 /** A step that takes a right from somebody who is not asked. */
@@ -29,6 +28,8 @@ export interface Taking {
   readonly isConfirmed: boolean;
   /** The offices that could confirm it. */
   readonly confirmers: readonly Missing[];
+  /** In seconds of Unix time. Undefined if the public cannot see the application, and so gets no notice. */
+  readonly noticeEnd: number | undefined;
 }
 
 export const takingObjectionMessage =
@@ -53,6 +54,7 @@ export async function findTaking(context: ReadContext, input: DecisionInput): Pr
     hasDocument: parseStepMeaning(step).documents.length > 0 || hasSigned(outsiders.get("court")),
     isConfirmed: outsiders.values().some(hasSigned),
     confirmers: [...outsiders.keys()].map((office) => ({ as: office === "court" ? "order" : office })),
+    noticeEnd: findNoticeEnd(context, rules, step),
   };
 }
 
@@ -81,8 +83,15 @@ export async function guardTaking(context: ReadContext, input: DecisionInput, de
     return { decision: "wait", reason: "OBJECTION", message: takingObjectionMessage, missing, until: undefined };
   }
 
-  const until = deadline(step.at.time, noticeDays, rules.holidays);
-  if (decision.decision === "wait" || now >= until || (await redoesWholeImport(context, rules, step))) return decision;
+  const { noticeEnd: until } = taking;
+  const isNoticeOver = until !== undefined && now >= until;
+  if (decision.decision === "wait" || isNoticeOver || (await redoesWholeImport(context, rules, step))) return decision;
+  if (until === undefined) {
+    const message =
+      "This change takes a right from a holder who has not signed, and the register is not public. An outside signer, such as a judge, must approve it.";
+    const missing = confirmers.length > 0 ? confirmers : [{ as: "order" }];
+    return { decision: "wait", reason: "APPROVALS", message, missing, until };
+  }
   return { decision: "wait", reason: "NOTICE", message: describeNotice(taking, input), missing: confirmers, until };
 }
 

@@ -6,6 +6,7 @@
 import { needsOfficers } from "@attestry/core/internal/proposal";
 import {
   deadline,
+  isPublicRegister,
   type RegisterParty,
   type Rules,
   recordsOf,
@@ -16,6 +17,15 @@ import type { ReadContext } from "../../store/state/register-context.ts";
 
 /** Working days for which a change that takes a right, or a new version of the rules, is public before it counts. */
 export const noticeDays = 15;
+
+/** A notice period runs only while the register is public. Undefined if the register is not public now. */
+export function findNoticeEnd({ ruleBook }: ReadContext, rules: Rules, step: Step): number | undefined {
+  if (!isPublicRegister(rules)) return undefined;
+
+  const files = ruleBook.history(step.register);
+  const publicSince = files[files.findLastIndex((file) => !isPublicRegister(file.rules)) + 1]?.time ?? 0;
+  return deadline(Math.max(step.at.time, publicSince), noticeDays, rules.holidays);
+}
 
 /**
  * The newest settled version of the rules. A version is settled after the notice period. The version that appointed the
