@@ -28,9 +28,11 @@ export function printApplication(
   const missingApprovals = missing.filter(
     ({ as: role, party, entry }) => entry === undefined || party !== undefined || role === "order",
   );
-  for (const [index, approval] of missingApprovals.entries())
+  // During a notice period, the message names the people whose approval would end that period.
+  const requiredApprovals = reason === "NOTICE" ? [] : missingApprovals;
+  for (const [index, approval] of requiredApprovals.entries())
     output.line(
-      `  ${description.areAlternatives(approval, missingApprovals[index - 1]) ? "or instead" : "still to approve"}: ${sanitize(description.describeMissing(approval))}`,
+      `  ${description.areAlternatives(approval, requiredApprovals[index - 1]) ? "or instead" : "still to approve"}: ${sanitize(description.describeMissing(approval))}`,
     );
   if (reason === "APPROVALS" && description.vacancyText && !state.ledgerWait)
     output.line(`  ${sanitize(description.vacancyText)}`);
@@ -40,7 +42,8 @@ export function printApplication(
     output.line(`  ${sanitize(record)} is now ${sanitize(description.resultingState)}.`);
   if (status === "registered" && description.nextStep) output.line(`  ${sanitize(description.nextStep)}`);
   if (status !== "waiting" && status !== "received") return status === "refused" ? 1 : 0;
-  if (until !== undefined) output.line(`  ${missing.length > 0 ? "by" : "decided again by"} ${formatZonedTime(until)}`);
+  if (until !== undefined)
+    output.line(`  ${requiredApprovals.length > 0 ? "by" : "decided again by"} ${formatZonedTime(until)}`);
   if (status === "received") output.line("  It is deleted after a day unless it is listed by then.");
   if (missingApprovals.length > 0 || status === "received")
     output.line(`  each with: ${formatApproveCommand(state)} --key KEY.pem --dry-run`);

@@ -53,6 +53,10 @@ function describeNextAction(props: NextActionProps, language: string): string {
   if (reason === "IMPOSSIBLE") return terms.waits.IMPOSSIBLE;
   // Any other official will do, so the offices that are listed as missing would mislead.
   if (reason === "SECOND_OFFICIAL" && isCorrectionName(name)) return terms.waits.SECOND_OFFICIAL;
+  if (reason === "NOTICE" && missing.length > 0) {
+    const confirmers = missing.map(({ as }) => as);
+    return `${terms.waits.NOTICE} ${terms.next.confirmers(formatOffices(terms, confirmers, language))}`;
+  }
   const needs = rules?.steps[name]?.needs ?? [];
   if (reason === "STRANGER" && needs.length > 0)
     return terms.next.firstApproval(needs.map((need) => formatOffices(terms, need, language)).join("; "));

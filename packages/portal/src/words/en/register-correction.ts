@@ -61,6 +61,8 @@ export const words = {
   reasonHint: "It stays in the record’s history. Leave out personal details.",
   checkInputs: "Check the marked fields above.",
   approvers: "Nothing changes until two officials have approved.",
+  takesRight:
+    "If the correction removes or renames an owner or lender who has no passkey, add the document that shows the mistake. The correction then waits 15 working days for objections, unless a clerk, conveyancer or court confirms it.",
   submit: "File the correction",
   submitCancellation: "File the cancellation",
   sharesInvalid: "The owners’ shares must add up to the whole.",

@@ -208,11 +208,13 @@ export const terms = {
       "Someone has reserved the next change to this record. This application waits until they apply or the reservation expires.",
     RESTRICTED: "An entry in the record blocks this change until its holder or a court allows it.",
     OBJECTION:
-      "Someone objects. This application waits until they withdraw the objection, a registrar dismisses it, or a court overrules it.",
+      "Someone objects. This application waits until they withdraw the objection, a registrar dismisses it, or a court overrules it. If the change takes a right from someone who has not signed, a registrar can dismiss the objection only after a clerk, conveyancer or court has approved the change.",
     NOTICE: "Everyone has approved, and no action is needed. Anyone may still object.",
   },
   next: {
     approvals: (people: string): string => `Still to approve: ${people}.`,
+    confirmers: (offices: string): string =>
+      `The change takes a right from someone who has not signed. It takes effect sooner if one of these people confirms it: ${offices}.`,
     firstApproval: (people: string): string => `It becomes pending once one of these people has approved: ${people}.`,
     mustEndEntry: (steps: string): string => `The agency must first settle an entry in the record, with ${steps}.`,
     vacant: (offices: string): string =>

@@ -63,6 +63,8 @@ export const words: typeof en = {
   reasonHint: "Queda en el historial de la inscripción. No incluya datos personales.",
   checkInputs: "Revise los campos marcados arriba.",
   approvers: "Nada cambia hasta que lo aprueben dos funcionarios.",
+  takesRight:
+    "Si la corrección quita o cambia el nombre de un propietario o acreedor sin llave de acceso, agregue el documento que demuestra el error. La corrección espera entonces 15 días hábiles por si alguien se opone, salvo que la confirme un funcionario de ventanilla, un agente de cierre o un tribunal.",
   submit: "Presentar la corrección",
   submitCancellation: "Presentar la anulación",
   sharesInvalid: "Las partes de los titulares deben sumar el total.",

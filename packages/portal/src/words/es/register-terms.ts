@@ -202,11 +202,14 @@ export const terms: typeof en = {
     RESERVED:
       "Alguien reservó el próximo turno en esta inscripción. Debe presentar su solicitud, o la reserva debe vencer.",
     RESTRICTED: "Una anotación de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",
-    OBJECTION: "Alguien se opone. Debe retirar su oposición, o debe desestimarla un registrador o un tribunal.",
+    OBJECTION:
+      "Alguien se opone. Debe retirar su oposición, o debe desestimarla un registrador o un tribunal. Si el cambio quita un derecho a quien no ha firmado, un registrador solo puede desestimarla después de que lo apruebe un funcionario de ventanilla, un agente de cierre o un tribunal.",
     NOTICE: "Todos lo aprobaron y nadie tiene que hacer nada. Todavía puede oponerse cualquiera.",
   },
   next: {
     approvals: (people) => `Falta que apruebe: ${people}.`,
+    confirmers: (offices) =>
+      `El cambio quita un derecho a alguien que no ha firmado. Surte efecto antes si lo confirma una de estas personas: ${offices}.`,
     firstApproval: (people) => `Cuenta cuando la apruebe una de estas personas: ${people}.`,
     mustEndEntry: (steps) => `Antes, la agencia debe resolver una anotación de la inscripción, con ${steps}.`,
     members: (count, names) =>

@@ -76,7 +76,8 @@ export function approvalStateOf(applicationData: ApplicationData, people: People
     return canViewerApprove(requiredApprovals) ? "done" : "others";
   };
   const baseStatus = findViewerStatus();
-  const awaitsIdentityCheck = rule?.replaces && people.isYou(step.applicant) && missingApprovals.length > 0;
+  const lacksApprovals = missingApprovals.length > 0 && application.reason !== "NOTICE";
+  const awaitsIdentityCheck = rule?.replaces && people.isYou(step.applicant) && lacksApprovals;
   const isByOffice = Object.values(rules.officials).flat().includes(step.applicant);
   const respondents = [
     step.applicant,
@@ -112,7 +113,8 @@ function listCorrectionApprovals(
 ): Missing[] {
   if (reason === "SECOND_OFFICIAL") return []; // the rule is satisfied, and a list of its offices would deny that
 
-  const consents = missing.filter(({ as, party }) => as === "order" || party !== undefined);
+  // During a notice period, a court may approve but need not.
+  const consents = missing.filter(({ as, party }) => (as === "order" && reason !== "NOTICE") || party !== undefined);
   const furtherConsents = consents.filter((consent) => !neededByRule.some((need) => isSameNeed(need, consent)));
   return [...neededByRule, ...furtherConsents].filter(({ party }) => party !== step.applicant);
 }

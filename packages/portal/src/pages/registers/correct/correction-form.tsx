@@ -120,6 +120,7 @@ export function CorrectionForm({ words, session, rules, record, step }: Correcti
       {error && <CorrectionRefusal words={words} record={record} error={error} />}
       {refusal !== undefined && <Alert tone="warning" text={refusal} />}
       <p>{words.approvers}</p>
+      {rules.held.length > 0 && <p>{words.takesRight}</p>}
       <SubmitButton
         variant="primary"
         label={isCancellation ? words.submitCancellation : words.submit}
