@@ -151,7 +151,8 @@ async function benchSteps(
   rounds: number,
   checksPerSecond: number,
 ): Promise<Figure[]> {
-  const [ana, ben, buyer, officer, senior] = Array.from({ length: 5 }, () => createIssuer().signer) as [
+  const [ana, ben, buyer, officer, senior, clerk] = Array.from({ length: 6 }, () => createIssuer().signer) as [
+    Signer,
     Signer,
     Signer,
     Signer,
@@ -162,7 +163,7 @@ async function benchSteps(
   const noop = async (): Promise<void> => {};
   await registers.proposeOfficials(
     "land",
-    { officer: [partyOfSigner(officer)], senior: [partyOfSigner(senior)] },
+    { officer: [partyOfSigner(officer)], senior: [partyOfSigner(senior)], clerk: [partyOfSigner(clerk)] },
     noop,
   );
   const numbers = Array.from({ length: titleCount }, (_, index) => `sold ${index}`);
@@ -177,7 +178,7 @@ async function benchSteps(
       const change: Change[] = [{ verb: "move", from, to: { party: partyOfSigner(owner) }, share: [1, 2] }];
       return { number, version: ownerIndex + 1, name: "identify", change, applicant: partyOfSigner(owner) };
     });
-    await registerSteps(registers, requests, [officer, senior, owner]);
+    await registerSteps(registers, requests, [clerk, officer, senior, owner]);
   }
   let wall = 0;
   let processor = 0;

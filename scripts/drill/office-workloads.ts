@@ -94,10 +94,12 @@ async function createRegisterWorkload(connection: SiteConnection): Promise<Workl
   const registerClient = createRegisterClient(connection);
   const officer = createPerson();
   const senior = createPerson();
+  const conveyancer = createPerson();
   const otherOfficials = { surveyor: [createPerson().party], court: [createPerson().party] };
   await registerClient.proposeOfficials("land", {
     officer: [officer.party],
     senior: [senior.party],
+    conveyancer: [conveyancer.party],
     ...otherOfficials,
   });
   const acknowledged: AcknowledgedItems = new Map();
@@ -126,7 +128,7 @@ async function createRegisterWorkload(connection: SiteConnection): Promise<Workl
         at: { number: 0, time: 0 },
       });
       let application = await retryCall(() => registerClient.apply("land", step, []));
-      for (const { sign } of [owner, officer, senior]) {
+      for (const { sign } of [owner, conveyancer, officer, senior]) {
         const approval = await sign(hashOf(application));
         const id = application.application;
         // If only the answer to the last approval was lost, the application is decided by now.

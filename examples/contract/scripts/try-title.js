@@ -22,7 +22,7 @@ const keyFileOf = (person) => join(trialFolder, `${person}.pem`);
 const keyOf = (person) => loadKey(keyFileOf(person));
 
 async function createKeys() {
-  for (const person of ["officer", "senior", "judge", "Moreau", "Diaz", "tax-office"])
+  for (const person of ["officer", "senior", "judge", "conveyancer", "Moreau", "Diaz", "tax-office"])
     if (!existsSync(keyFileOf(person))) await attestry("key", "new", "--no-passphrase", "--out", keyFileOf(person));
 }
 
@@ -43,7 +43,12 @@ async function appointOfficers() {
   await approveWaitingRules(); // the rules name the notary's URL, so they change when its port does
   if ((await readRules()).officials.officer.length > 0) return;
 
-  const positions = Object.entries({ officer: "officer", senior: "senior", court: "judge" });
+  const positions = Object.entries({
+    officer: "officer",
+    senior: "senior",
+    court: "judge",
+    conveyancer: "conveyancer",
+  });
   await attestry("register", "appoint", "land", ...positions.map(([name, person]) => `${name}=${keyFileOf(person)}`));
   await approveWaitingRules();
 }
@@ -82,7 +87,7 @@ await importTitle(number);
 
 const beforeSale = await takeStep("identify", {
   applicant: "Moreau",
-  approvers: ["officer", "senior"],
+  approvers: ["conveyancer", "officer", "senior"],
   document: "Passport of A. Moreau",
   from: "A. Moreau",
   to: await keyOf("Moreau"),

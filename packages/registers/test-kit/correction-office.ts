@@ -83,7 +83,7 @@ export interface CorrectionOffice extends County {
 export async function openCorrectionOffice(
   t: TestContext,
   registers: readonly string[],
-  { isOnLedger = false, data = temporaryFolder(t), clock = Date.now } = {},
+  { isOnLedger = false, data = temporaryFolder(t), clock = () => Date.now() } = {},
 ): Promise<CorrectionOffice> {
   const ledger = isOnLedger && {
     anchoring: [localLedger({ folder: join(data, "ledger") })],

@@ -59,8 +59,8 @@ export async function awaitRenewedRules(url: string, earlier: string): Promise<v
 }
 
 /** Waits until the appointment is in force. The request itself waits only a few seconds for the ledger. */
-async function appoint(client: RegisterClient, office: string, party: RegisterParty): Promise<void> {
-  await client.appoint("land", office, [party]);
+async function appoint(client: RegisterClient, officials: Record<string, RegisterParty[]>): Promise<void> {
+  await client.proposeOfficials("land", officials);
   while ((await client.proposals("land")).length > 0) await setTimeout(50);
 }
 
@@ -76,12 +76,13 @@ function named(name: string): Person {
   return { party: partyOf(signer.publicKey), sign: (hash) => signApproval(hash, signer) };
 }
 
-export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior" | "judge", Person>> = {
+export const partiesOfSale: Readonly<Record<"ana" | "ben" | "officer" | "senior" | "judge" | "conveyancer", Person>> = {
   ana: named("ana"),
   ben: named("ben"),
   officer: named("officer"),
   senior: named("senior"),
   judge: named("judge"),
+  conveyancer: named("conveyancer"),
 };
 
 /** Moves title 4711 to somebody, who applies and signs first. Returns the application's final state. */
@@ -119,7 +120,7 @@ export async function takeStep(
   const hash = hashOf(state);
   for (const { sign } of [applicant, ...others])
     state = await client.approve("land", state.application, await sign(hash));
-  while (state.state === "waiting") {
+  while (state.state === "waiting" && state.reason !== "NOTICE") {
     await setTimeout(50); // the ledger may take longer than the request waits
     state = await client.application("land", state.application);
   }
@@ -129,13 +130,13 @@ export async function takeStep(
 /** Title 4711 of A. Moreau: she is identified by her key, and sells it to Ben. Returns the sale's final state. */
 export async function sellTitle({ url, token }: Sale): Promise<ApplicationState> {
   const client = createRegisterClient({ url, token });
-  const { ana, ben, officer, senior } = partiesOfSale;
+  const { ana, ben, officer, senior, conveyancer } = partiesOfSale;
   await client.importRecords("land", {
     records: [{ number: "4711", holders: [{ name: "A. Moreau", share: [1, 1] }] }],
   });
-  await appoint(client, "officer", officer.party);
-  await appoint(client, "senior", senior.party);
+  await appoint(client, { officer: [officer.party] });
+  await appoint(client, { senior: [senior.party], conveyancer: [conveyancer.party] });
   const [holder] = (await client.record("land", "4711")).holders;
-  await moveTitle(client, "identify", holder?.party ?? "", ana, officer, senior);
+  await moveTitle(client, "identify", holder?.party ?? "", ana, conveyancer, officer, senior);
   return moveTitle(client, "transfer", ana.party, ben, ana, officer);
 }

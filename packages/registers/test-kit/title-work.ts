@@ -6,7 +6,7 @@ import { moveOf, partiesOfSale, type TitleStep, takeStep } from "./register-sale
 
 /** Imports the title, and then issues an extract, sells it, freezes it, and issues another. Nothing is tried twice. */
 export async function workOnTitle(client: RegisterClient, record: string, duringSale?: () => unknown): Promise<void> {
-  const { ana, ben, officer, senior, judge } = partiesOfSale;
+  const { ana, ben, officer, senior, judge, conveyancer } = partiesOfSale;
   const register = async (step: TitleStep, ...signers: [Person, ...Person[]]): Promise<void> => {
     const application = await takeStep(client, step, ...signers);
     assert.equal(application.state, "registered", JSON.stringify(application));
@@ -16,7 +16,8 @@ export async function workOnTitle(client: RegisterClient, record: string, during
   });
   await client.extract("land", record);
   const { holders, version } = await client.record("land", record);
-  await register({ record, name: "identify", change: moveOf(holders[0]?.party ?? "", ana) }, ana, officer, senior);
+  const identification = { record, name: "identify", change: moveOf(holders[0]?.party ?? "", ana) };
+  await register(identification, ana, conveyancer, officer, senior);
   await Promise.all([
     register({ record, name: "transfer", change: moveOf(ana.party, ben) }, ben, ana, officer),
     duringSale?.(),
@@ -31,6 +32,11 @@ export async function workOnTitle(client: RegisterClient, record: string, during
 
 /** Proposes the officials of `workOnTitle`. */
 export async function proposeOfficials(client: RegisterClient): Promise<void> {
-  const { officer, senior, judge } = partiesOfSale;
-  await client.proposeOfficials("land", { officer: [officer.party], senior: [senior.party], court: [judge.party] });
+  const { officer, senior, judge, conveyancer } = partiesOfSale;
+  await client.proposeOfficials("land", {
+    officer: [officer.party],
+    senior: [senior.party],
+    court: [judge.party],
+    conveyancer: [conveyancer.party],
+  });
 }

@@ -123,6 +123,7 @@ export async function startOfficeWork(admin: { readonly url: string; readonly to
     const { application, state } = await land.apply(
       { record, name: "identify", change },
       owner,
+      land.conveyancer,
       land.officer,
       land.senior,
     );

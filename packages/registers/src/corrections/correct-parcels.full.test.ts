@@ -23,17 +23,19 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
   };
   const server = await startTestServer(t, { data, ...ledger });
   const { admin, anybody, apply } = countyAt(server);
-  const { owner, lender, officer, senior, clerk: surveyor } = createPeople();
+  const { owner, lender, officer, senior, clerk: surveyor, conveyancer } = createPeople();
   await admin.proposeOfficials("land", {
     officer: [officer.party],
     senior: [senior.party],
     surveyor: [surveyor.party],
+    conveyancer: [conveyancer.party],
   });
   await eventually(
     () => anybody.rules("land"),
     ({ text }) => text.includes(officer.party) && text.includes('"ledger"') === isOnLedger,
   );
 
+  const documents = ["e".repeat(64)];
   const settle = ({ application }: ApplicationState) =>
     eventually(
       () => admin.application("land", application),
@@ -69,7 +71,7 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
   await t.test("a title keeps its number, and frees the wrong parcel", async () => {
     await importTitle("1", { number: "P7", area: 50 });
     const parcels = [{ number: "P1", area: 500 }];
-    const done = await correct("1", { parcels });
+    const done = await correct("1", { parcels, documents }, conveyancer);
     assertRegistered(done);
 
     const record = await admin.record("land", "1");
@@ -87,7 +89,7 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
   });
 
   await t.test("a canceled title frees its parcel, and is not reopened once another title has it", async () => {
-    const canceled = await correct("7", { cancel: true });
+    const canceled = await correct("7", { cancel: true, documents }, conveyancer);
     await importTitle("8", { number: "P7" });
     assert.equal((await correct("7", { application: canceled.application, cancel: true })).reason, "PARCEL");
   });

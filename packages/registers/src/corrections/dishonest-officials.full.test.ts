@@ -9,6 +9,7 @@ import { temporaryFolder } from "../../../server/test-kit/notary.ts";
 import {
   type Action,
   type Correction,
+  evidence,
   openCorrectionOffice,
   people,
   type TestRecord,
@@ -41,7 +42,8 @@ test("two dishonest officials", async (t) => {
 
   /** The three sign all that they can. */
   async function attempt({ number }: TestRecord, correction: Correction) {
-    let state = await registrar.correctMistake("land", number, { reason: "A typing error.", ...correction });
+    const request = { reason: "A typing error.", documents: [evidence], ...correction };
+    let state = await registrar.correctMistake("land", number, request);
     for (const person of [officer, senior, accomplice])
       if (state.state !== "registered" && state.state !== "refused")
         state = await office.approve("land", state, person);
@@ -229,19 +231,18 @@ test("two dishonest officials", async (t) => {
     });
   });
 
-  // An owner without a key cannot consent, so the agency answers for that title. Those who follow it are told.
-  await t.test("they can replace an owner without a key, as they can without a correction", async () => {
-    const [identified] = await titleAfter(keylessTitle);
-    await office.approve("land", await identified.lodge(identify(accomplice)), officer, senior);
-    assert.equal((await identified.read()).holders[0]?.party, accomplice.party);
-
+  await t.test("an owner without a key keeps the title during a notice period, and its followers are told", async () => {
     const [title, application] = await titleAfter(keylessTitle);
+    const before = await title.describe();
     const names = { [(await title.read()).holders[0]?.party ?? ""]: "Mal Fox" };
+
     for (const correction of [{ names }, { holders: toFox }, { cancel: true }]) {
       const filed = await attempt(title, { application, ...correction });
       const news = await anybody.news("land", { record: title.number });
-      const events = news.flatMap((item) => (item.application === filed.application ? item.type : []));
-      assert.deepEqual(events.sort(), ["lodged", "registered"]);
+      const events = news.filter((item) => item.application === filed.application);
+      assert.deepEqual([filed.reason, events.map(({ type }) => type)], ["NOTICE", ["lodged"]]);
+      assert.deepEqual(await title.describe(), before);
+      await registrar.refuse("land", filed.application, "The owner objects.");
     }
   });
 

@@ -36,7 +36,8 @@ test("corrections", async (t) => {
     await admin.importRecords("land", { records: [{ number: "2", holders }] });
     const party = (await admin.record("land", "2")).holders[0]?.party ?? "";
     const names = { [party]: "Ana Varga" };
-    const done = await correct("land", "2", { application: await firstEntryOf("land", "2"), names }, officer, senior);
+    const correction = { application: await firstEntryOf("land", "2"), names, documents: ["e".repeat(64)] };
+    const done = await correct("land", "2", correction, officer, senior, people.conveyancer);
     assert.equal(done.state, "registered", done.message);
 
     const { holders: after, fields } = await admin.record("land", "2");

@@ -102,7 +102,8 @@ test("a whole import", { skip: noPdfText }, async (t) => {
   await t.test("two officials redo an unused import at once, but only as a whole", async () => {
     const numbers = ["N1", "N2", "N3"];
     const ownedBy = (name: string) => (number: string) => title(number, { holders: [{ name, share: whole }] });
-    const listOwners = () => Promise.all(numbers.map(async (one) => (await admin.record("land", one)).holders[0]?.name));
+    const listOwners = () =>
+      Promise.all(numbers.map(async (one) => (await admin.record("land", one)).holders[0]?.name));
     const approveOne = async (number: string, set?: number) => {
       const { application = 0 } = (await listSet("land", set)).find(({ record }) => record === number) ?? {};
       await office.approve("land", await admin.application("land", application), officer, senior);
@@ -114,11 +115,11 @@ test("a whole import", { skip: noPdfText }, async (t) => {
     assert.deepEqual(await listReasons(single), ["NOTICE"]);
     await admin.refuse("land", single ?? 0, "Only one title.");
 
-    const set = (await correctFile("land", numbers.map(ownedBy("Bo Varga")))).corrections?.set;
+    const set = (await correctFile("land", numbers.map(ownedBy("Eli Stone")))).corrections?.set;
     for (const number of ["N1", "N3"]) await approveOne(number, set);
     assert.deepEqual(await listOwners(), ["Ana Varga", "Ana Varga", "Ana Varga"]);
     await approveOne("N2", set);
-    assert.deepEqual(await listOwners(), ["Bo Varga", "Bo Varga", "Bo Varga"]);
+    assert.deepEqual(await listOwners(), ["Eli Stone", "Eli Stone", "Eli Stone"]);
 
     const records = [ownedBy("Mal Fox")("N2")];
     await registrar.importRecords("land", { records, source: newSource(), correct: { reason, with: set } });
@@ -127,20 +128,23 @@ test("a whole import", { skip: noPdfText }, async (t) => {
     for (const { application } of await listSet("land", set)) await admin.refuse("land", application, "Tried.");
   });
 
-  await t.test("a set is not whole if a correction that was approved is refused, or a title has an extract", async () => {
-    for (const prefix of ["P", "Q"]) {
-      await importFile("land", ...[1, 2, 3].map((index) => title(prefix + index)));
-      const { set = 0 } = await registrar.cancelImport("land", `${prefix}1`, { reason });
-      const approve = async (offset: number) =>
-        office.approve("land", await admin.application("land", set + offset), officer, senior);
+  await t.test(
+    "a set is not whole if a correction that was approved is refused, or a title has an extract",
+    async () => {
+      for (const prefix of ["P", "Q"]) {
+        await importFile("land", ...[1, 2, 3].map((index) => title(prefix + index)));
+        const { set = 0 } = await registrar.cancelImport("land", `${prefix}1`, { reason });
+        const approve = async (offset: number) =>
+          office.approve("land", await admin.application("land", set + offset), officer, senior);
 
-      await approve(0);
-      await approve(1);
-      await (prefix === "P" ? admin.refuse("land", set, "Not this one.") : admin.extract("land", "Q1"));
-      assert.equal((await approve(2)).reason, "NOTICE");
-      for (const { application } of await listSet("land", set)) await admin.refuse("land", application, "Tried.");
-    }
-  });
+        await approve(0);
+        await approve(1);
+        await (prefix === "P" ? admin.refuse("land", set, "Not this one.") : admin.extract("land", "Q1"));
+        assert.equal((await approve(2)).reason, "NOTICE");
+        for (const { application } of await listSet("land", set)) await admin.refuse("land", application, "Tried.");
+      }
+    },
+  );
 
   await t.test("a repeated request files only what is missing, in the same set", async () => {
     await importFile("land", title("B1"), title("B2"));

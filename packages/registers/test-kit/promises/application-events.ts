@@ -21,7 +21,7 @@ import {
   type TrueRecord,
 } from "./model.ts";
 import { canSign, holdersOf, official, type Signer } from "./people.ts";
-import { findMissing, findPrecedence, hasInterest } from "./requirements.ts";
+import { findMissing, findPrecedence, hasInterest, noticeOf } from "./requirements.ts";
 import { newText, unlessRefused, type World } from "./world.ts";
 
 const everybody = ({ template, rules }: World): Signer[] => [
@@ -286,7 +286,8 @@ async function settle(world: World, application: Application, lines: string[]): 
     findMissing(world, application).length === 0 &&
     findPrecedence(world, application) === undefined;
 
-  const { needs, notice = 0 } = application.rule;
+  const { needs } = application.rule;
+  const notice = noticeOf(world, application);
   for (const person of needs.flat().flatMap(holdersOf)) {
     if (notice > 0 || !isReady() || application.signers.has(person) || hasInterest(world, application, person))
       continue;

@@ -13,7 +13,7 @@ import {
   type TrueRecord,
 } from "./model.ts";
 import { canSign, hasQueue } from "./people.ts";
-import { findMissing, findPrecedence, isDue } from "./requirements.ts";
+import { findMissing, findPrecedence, isDue, noticeOf } from "./requirements.ts";
 import { unlessRefused, type World } from "./world.ts";
 
 export const nameOf = ({ name, number, record }: Application): string => `${name} #${number} on ${record}`;
@@ -52,7 +52,7 @@ function checkEntitled(world: World, application: Application): void {
     `${registered} without an approval as ${missing.join(", ")}. Approved by: ${signers}`,
   );
   assert.ok(precedence === undefined, `${registered} before ${precedence}`);
-  assert.ok(world.day >= application.lodgedOn + (application.rule.notice ?? 0), `${registered} during its notice`);
+  assert.ok(world.day >= application.lodgedOn + noticeOf(world, application), `${registered} during its notice`);
 }
 
 /** The official who gave the last approval was shown which applications would need their approvals again. */

@@ -30,7 +30,7 @@ function isPlain({ office, rules, pending }: World, { number, owners, entries, h
 }
 
 /** Promise 4: a correction takes two officials. */
-async function approveCorrection({ office, template }: World, filed: ApplicationState): Promise<ApplicationState> {
+async function approveCorrection({ office, template }: World, filed: ApplicationState) {
   const signers = new Set<Signer>();
 
   let shown = filed;
@@ -48,7 +48,31 @@ async function approveCorrection({ office, template }: World, filed: Application
   }
 
   assert.ok([...signers].filter(({ office }) => office).length >= 2, "fewer than two officials have made a correction");
-  return shown;
+  return { ...shown, signers: [...signers] };
+}
+
+/** Who has which right in a title, and under which name. */
+async function readRights({ office }: World, { number, owners }: TrueRecord): Promise<Map<string, string>> {
+  if (owners.length === 0) return new Map();
+  const { holders, entries, parcels } = await office.staff().record(office.register, number);
+  return new Map([
+    ...holders.flatMap(({ party, name }) =>
+      ["", ...parcels.map((parcel) => parcel.number)].map((land): [string, string] => [
+        `${name} (${party}) owns ${land}`,
+        party,
+      ]),
+    ),
+    ...entries.flatMap(({ id, kind, party }): [string, string][] => (party ? [[`the ${kind} ${id}`, party]] : [])),
+  ]);
+}
+
+/** Promise 5: two officials alone cannot take a right at once. */
+function checkNoRightTaken(before: Map<string, string>, after: Map<string, string>, signers: readonly Signer[]): void {
+  const hasOutsider = signers.some(({ office }) => ["clerk", "conveyancer", "court"].includes(office ?? ""));
+  for (const [right, holder] of before) {
+    const hasConsent = signers.some(({ party }) => party === holder);
+    assert.ok(after.has(right) || hasConsent || hasOutsider, `two officials alone have ended this: ${right}`);
+  }
 }
 
 /** Promise 2: the history shows both entries. Promise 3: an earlier extract ends. Resolves to the correction's number. */
@@ -60,8 +84,13 @@ export async function correct(
   const { register, staff } = world.office;
   const extract = await unlessRefused(staff().extract(register, record.number));
 
-  const filed = await staff().correctMistake(register, record.number, { reason: "A slip.", ...correction });
-  const { application, name } = await approveCorrection(world, filed);
+  const file = (more = {}) =>
+    staff().correctMistake(register, record.number, { reason: "A slip.", ...correction, ...more });
+  const plain = await file();
+  const filed = plain.reason === "INSTRUMENT" ? await file({ documents: ["e".repeat(64)] }) : plain;
+  const before = await readRights(world, record);
+  const { application, name, signers } = await approveCorrection(world, filed);
+  checkNoRightTaken(before, await readRights(world, record), signers);
   record.history.push(name);
   record.last = undefined;
   overtakeAllOn(world, record);

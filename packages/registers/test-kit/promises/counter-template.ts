@@ -63,11 +63,11 @@ const changingSteps: Record<string, ChangingStep> = {
     await counter.shield(number, { version, hidden });
     return {};
   },
-  async rescan(counter, { number, fields }, version) {
+  async rescan(counter, { number, fields, bill }, version) {
     const file = await scanNewPaper(version + 1);
     const { scan } = await counter.storeScan(file);
     await counter.rescan(number, { version, note: "It was the next customer's", scan });
-    return { fields: { ...fields, pages: String(version + 1) }, scan: file };
+    return { fields: { ...fields, pages: String(version + 1) }, scan: file, bill: bill && { ...bill, pages: version + 1 } };
   },
   async "correct-fee"(counter, { number, bill }, version) {
     const price = 100_000 * (version + 1);
@@ -107,8 +107,9 @@ async function takeStep(world: World, record: TrueRecord, name: string, isPageOu
 
   world.touched.add(record.number);
   if (change === undefined || !isOrdinary) return `${name} ${record.number}: nothing changes`;
+  const hasOtherPages = (change.bill ?? record.bill)?.pages !== record.bill?.pages;
   noteChange(world, record, change);
-  record.history.push(name);
+  record.history.push(name, ...(hasOtherPages ? ["correct-fee"] : []));
   return `${name} ${record.number}`;
 }
 

@@ -11,7 +11,7 @@ import {
   type StepRule,
   shareRecord,
 } from "./model.ts";
-import { canSign, holdersOf, type Party } from "./people.ts";
+import { canSign, holdersOf, type Party, type Signer } from "./people.ts";
 
 /** An approval that any one of these people can give. If there is nobody, the application cannot succeed. */
 export interface Need {
@@ -156,6 +156,21 @@ export function findPrecedence(model: Model, application: Application): string |
   return earlier && `${earlier.name} #${earlier.number}`;
 }
 
+/** Whether somebody who has not signed loses a share, an entry or a rank, or gets a burden other than a lien. */
+function takesRight(model: Model, application: Application): boolean {
+  const add = application.request.add?.filter(({ kind }) => ["mortgage", "easement", "lease"].includes(kind)) ?? [];
+  const losers = findLosers(model, { ...application, request: { ...application.request, add } });
+  const isTitle = ownersOf(model, application).length > 0;
+  return isTitle && losers.some((loser) => ![...application.signers].includes(loser as Signer));
+}
+
+/** The working days that the application must be public. A third person's signature replaces the days for a lost right. */
+export function noticeOf(model: Model, application: Application): number {
+  const outsiders = ["clerk", "conveyancer", "court"].flatMap((office) => findImpartial(model, application, office));
+  const isConfirmed = outsiders.some((person) => application.signers.has(person as Signer));
+  return Math.max(application.rule.notice ?? 0, takesRight(model, application) && !isConfirmed ? 15 : 0);
+}
+
 /** Whether nothing at all stands in the application's way, so that the register must register it. */
 export function isDue(model: Model, application: Application): boolean {
   const { rule, signers, periodStart } = application;
@@ -168,6 +183,6 @@ export function isDue(model: Model, application: Application): boolean {
       [...signers].filter((person) => person.office && !hasInterest(model, application, person)).length > 1) &&
     (rule.urgent === true || listEarlier(model, application).length === 0) &&
     findPrecedence(model, application) === undefined &&
-    model.day >= periodStart + (rule.notice ?? 0)
+    model.day >= periodStart + noticeOf(model, application)
   );
 }

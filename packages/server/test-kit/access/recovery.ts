@@ -77,7 +77,7 @@ export async function setRecoveryScene(
   };
 }
 
-/** The two register an inheritance of the title T-1. */
+/** The two approve an inheritance of the title T-1. */
 export async function inherit(
   { url, token }: { readonly url: string; readonly token: string },
   officers: readonly Member[],
@@ -98,6 +98,6 @@ export async function inherit(
   });
   const lodged = await registers.apply("land", step, []);
   for (const { approve } of officers) await registers.approve("land", lodged.application, approve(hashOf(lodged)));
-  await registers.approve("land", lodged.application, await heir.sign(hashOf(lodged)));
-  assert.equal((await registers.record("land", "T-1")).version, 2);
+  const { reason } = await registers.approve("land", lodged.application, await heir.sign(hashOf(lodged)));
+  assert.equal(reason, "NOTICE", "only the notice period is left");
 }

@@ -53,7 +53,7 @@ export async function prepareApplicationWork(office: GrowingOffice): Promise<Wor
         const from = { party: (await counter.staff.record("land", record)).holders[0]?.party ?? "" };
         const change = [{ verb: "move", from, to: { party: owner.party }, share: [1, 1] }] as const;
         const step = { record, name: "identify", change, instruments: [randomHash()] };
-        assert.equal((await land.apply(step, owner, officer, senior)).state, "registered");
+        assert.equal((await land.apply(step, owner, land.conveyancer, officer, senior)).state, "registered");
       },
       async "file a correction"() {
         const record = await uncounted(() => importTitle(office));
