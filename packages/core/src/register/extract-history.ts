@@ -40,7 +40,10 @@ import { unlessRemoved } from "./vital-records.ts";
 export interface History {
   /** The notary's earlier keys, each with the proof of the entry that replaced it. */
   readonly keys: readonly { readonly key: Uint8Array; readonly proof: Uint8Array }[];
-  /** The rule files that the steps name or were registered under, oldest first, each with its proof file. */
+  /**
+   * The rule files that the steps name or were registered under, oldest first, each with its proof file. If the
+   * register's ledger has changed since, the rule file in force comes last.
+   */
   readonly rules: readonly { readonly text: string; readonly proof: Uint8Array }[];
   /** Registered steps in the order of the log's entries: of the record, and of its predecessors. */
   readonly steps: readonly { readonly step: Uint8Array; readonly proof: Uint8Array }[];
@@ -50,6 +53,11 @@ export interface History {
   readonly erasures?: readonly { readonly erasure: Uint8Array; readonly proof: Uint8Array }[] | undefined;
   /** An anchor that proves that the ledger holds this version of the record. */
   readonly ledger?: Uint8Array | undefined;
+  /**
+   * Replaces `ledger` if the record's last step was on another contract. A verifier that knows no moves then calls the
+   * extract too new, and not forged.
+   */
+  readonly ledgerAfterMove?: Uint8Array | undefined;
 }
 
 /** The content type of the log's statements about rule files. */
@@ -74,6 +82,7 @@ const memberCodecs: { readonly [Name in keyof History]-?: CborCodec<History[Name
   values: listCodec(mapCodec<History["values"][number]>({ salt: bytesCodec, field: textCodec, value: textCodec })),
   erasures: optionalCodec(listCodec(mapCodec<ErasureWithProof>({ erasure: bytesCodec, proof: bytesCodec }))),
   ledger: optionalCodec(bytesCodec),
+  ledgerAfterMove: optionalCodec(bytesCodec),
 };
 const historyCodec: CborCodec<History> = mapCodec<History>(memberCodecs);
 
@@ -126,8 +135,10 @@ export interface CheckedHistory {
 }
 
 export interface ExpectedLedgerVersion {
-  /** Undefined if the record was imported to a ledger and has had no step there. */
+  /** The contract that the history's last rule file names as the register's. */
   readonly address: LedgerAddress | undefined;
+  /** False if the record has had no step on any ledger. The history may then lack the rule file that names the contract. */
+  readonly hasLedgerSteps: boolean;
   readonly checkpoint: Pick<Checkpoint, "origin" | "size" | "rootHash">;
   /** The ledger's proof of this version; undefined if the extract includes none. */
   readonly proof: Uint8Array | undefined;
@@ -136,18 +147,18 @@ export interface ExpectedLedgerVersion {
 /**
  * Checks that every step since the first registration is in the log and obeyed the rules that it names, and that the
  * steps lead to the record that was extracted.
- * @param issuer who issued the extract: the notary
+ * @param extractEntry the extract's own entry in the log, whose issuer is the notary
  * @throws VERIFY_REGISTER, VERIFY_SIGNATURE, MALFORMED_*, UNSUPPORTED_FORMAT, and what `prove` throws
  */
 export async function checkHistory(
   encoded: Uint8Array,
   extract: ExtractedRecord,
-  issuer: string,
+  extractEntry: Pick<ProvedEntry, "index" | "issuer">,
   prove: ProveEntry,
 ): Promise<CheckedHistory> {
-  const { keys, rules, steps, values, erasures = [], ledger, unknownFeature } = readHistory(encoded);
+  const { keys, rules, steps, values, erasures = [], ledger, ledgerAfterMove, unknownFeature } = readHistory(encoded);
   const { register, record: number, version } = extract;
-  const isByNotary = await createNotaryEntryCheck(keys, issuer, prove);
+  const isByNotary = await createNotaryEntryCheck(keys, extractEntry.issuer, prove);
   const proveContent = async (proof: Uint8Array, content: Uint8Array): Promise<ProvedContent> => {
     const entry = await prove(proof, sha256(content));
     if (isByNotary(entry)) return { ...entry, content };
@@ -165,6 +176,8 @@ export async function checkHistory(
     checkSubject(entry, rulesSubject(register), rulesContentType);
     if (entry.index <= (loggedRules.at(-1)?.entryIndex ?? -1))
       throw historyError("The rule files are not in log order.");
+    // A later contract never learns of the changes between the extract and the move.
+    if (entry.index > extractEntry.index) throw historyError("A rule file is newer than the extract.");
     const { text } = rules[loggedRules.length] as History["rules"][number];
     loggedRules.push({ ruleFile: parseProven("rule file", () => parseRules(text)), entryIndex: entry.index });
   }
@@ -214,7 +227,7 @@ export async function checkHistory(
     lastDay: lastDayOf(record, ruleFiles.at(-1), valuesByHash),
     erasures: provedErasures,
     nameOf: (party) => findPartyName(party, record, valuesByHash, replacedParties),
-    ledger: expectedLedgerVersionOf(record, ruleFiles.at(-1), ledger),
+    ledger: expectedLedgerVersionOf(record, lastRules, ledger ?? ledgerAfterMove),
   };
 }
 
@@ -242,11 +255,15 @@ function expectedLedgerVersionOf(
   rules: Rules | undefined,
   proof: Uint8Array | undefined,
 ): ExpectedLedgerVersion | undefined {
-  if (rules === undefined || (record.ledger === undefined && proof === undefined)) return undefined;
-  const onLedger = ledgerRecord({ ...rules, ledger: record.ledger }, record);
+  const hasLedgerSteps = record.ledger !== undefined;
+  const needsProof = hasLedgerSteps && rules?.ledger !== undefined;
+  if (rules === undefined || (!needsProof && proof === undefined)) return undefined;
+  const onLedger = ledgerRecord(rules, record);
   const origin = recordSubject(record.register, record.number);
   return {
-    address: record.ledger,
+    // A register with a recording desk leaves its contract, which then learns of no change.
+    address: rules.kind === "recorder" ? undefined : rules.ledger,
+    hasLedgerSteps,
     checkpoint: { origin, size: onLedger.version, rootHash: decodeHex(headOf(onLedger)) },
     proof,
   };

@@ -19,13 +19,13 @@ import { type CheckFinding, formatIsoTime } from "./run-check.ts";
 import type { Confirmation } from "./verify-report.ts";
 
 /**
- * The facts have `ledger` only if a trusted ledger vouches for the block. `isContractSigned` is 1 if a step names the
- * contract. Otherwise only the ledger's proof names the contract, and anybody can replace that proof.
+ * The facts have `ledger` only if a trusted ledger vouches for the block. `isContractSigned` is 1 if the history's last
+ * rule file names the contract. Otherwise only the ledger's proof names the contract, and anybody can replace that proof.
  * @param laterHeaders as `Evidence.ledgerHeaders`
  * @throws VERIFY_ANCHOR_*, VERIFY_REGISTER, MALFORMED_ANCHOR, UNSUPPORTED_FORMAT
  */
 export async function checkRecordOnLedger(
-  { address, checkpoint, proof }: ExpectedLedgerVersion & { readonly proof: Uint8Array },
+  { address, hasLedgerSteps, checkpoint, proof }: ExpectedLedgerVersion & { readonly proof: Uint8Array },
   laterHeaders: readonly Uint8Array[] | undefined,
   trust: Trust,
 ): Promise<CheckFinding & { readonly confirmation?: Confirmation }> {
@@ -37,7 +37,9 @@ export async function checkRecordOnLedger(
   const finding = await checkAnchor(anchor, checkpoint, ledgers);
   const { ledger, finality, time, blockHash } = finding;
   const identity = ledgerFacts(ledger);
-  if (address && (identity["chainId"] !== address.chainId || identity["contract"] !== `0x${address.contract}`))
+  const isContractSigned =
+    identity["chainId"] === address?.chainId && identity["contract"] === `0x${address?.contract}`;
+  if (address && hasLedgerSteps && !isContractSigned)
     throw new AttestryError("VERIFY_REGISTER", "The extract's proof is of another ledger than the register is on.");
   const facts = {
     ...identity,
@@ -45,7 +47,7 @@ export async function checkRecordOnLedger(
     blockHash: `0x${encodeHex(blockHash)}`,
     ledgerVersion: checkpoint.size,
     head: encodeHex(checkpoint.rootHash),
-    isContractSigned: Number(address !== undefined),
+    isContractSigned: Number(isContractSigned),
   };
   const location = `${describeLedger(ledger)}, ${describePosition(finding)} of ${formatIsoTime(time)}`;
   if (finality === "unproven") {

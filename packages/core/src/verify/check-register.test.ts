@@ -74,13 +74,13 @@ async function scene(address?: LedgerAddress, isSold = address !== undefined) {
   /** What the ledger must hold. */
   async function checkpointOf(): Promise<ExpectedLedgerVersion["checkpoint"]> {
     const encoded = encodeHistory({ ...history, ledger: digest });
-    const { ledger } = await checkHistory(encoded, extract, nameOf(keeper), async (bytes) => {
+    const { ledger } = await checkHistory(encoded, extract, { index, issuer: nameOf(keeper) }, async (bytes) => {
       const { statement, receipts } = parseProofFile(bytes);
       return { ...statement, index: receipts[0]?.index ?? -1 };
     });
     return (ledger as ExpectedLedgerVersion).checkpoint;
   }
-  return { proofOf, log, other, add, step, ofStep, proof, checkpointOf, report };
+  return { proofOf, log, other, add, step, ofStep, proof, rules, checkpointOf, report };
 }
 
 test("an extract needs its history, and each step proven in the same log", async () => {
@@ -145,11 +145,11 @@ test("a record on a ledger needs the proof of that ledger, and of no other", asy
 });
 
 /** A title on a Clique chain of four validators, of which the first is the agency's own. */
-async function titleScene(signers: readonly number[], isSold = true) {
+async function titleScene(signers: readonly number[], isSold = true, isNamedByRules = true) {
   const ledger = testLedger();
   const { chainId } = ledger.trusted;
   const contract = encodeHex(ledger.trusted.contract);
-  const { log, checkpointOf, proofOf } = await scene({ chainId, contract }, isSold);
+  const { log, checkpointOf, proofOf } = await scene(isNamedByRules ? { chainId, contract } : undefined, isSold);
   const checkpoint = await checkpointOf();
   const { laterHeaders, ...anchor } = withCliqueBlocks(
     await ledger.anchor(checkpoint, time),
@@ -259,9 +259,32 @@ test("a contract that the register has left, or that nothing names, does not mak
   assert.equal(afterMove.standing.state, "unknown");
   assert.deepEqual(afterMove.report?.confirmedBy?.[0]?.organizations, ["court", "health"]);
 
+  assert.equal((await judge(log.trust, [nodeWith(version)])).standing.state, "unknown");
+  assert.equal((await judge(log.trust, [nodeWith(version + 1)])).standing.state, "ended");
+
   const imported = await titleScene([0, 1, 2], false);
   const stateWith = async (trust: Trust) =>
     (await imported.judge(trust, [imported.nodeWith(imported.version)])).standing.state;
   assert.equal(await stateWith(imported.log.trust), "unknown");
   assert.equal(await stateWith(await draftedTrust(imported.sources, {}, imported.log)), "in_force");
+});
+
+test("a contract that the register came to after the extract does not make a title current", async () => {
+  const { log, sources, version, nodeWith, judge } = await titleScene([0, 1, 2], false, false);
+  const trust = await draftedTrust(sources, {}, log);
+
+  assert.equal((await judge(trust, [nodeWith(version)])).standing.state, "unknown");
+  assert.equal((await judge(trust, [nodeWith(version + 1)])).standing.state, "ended");
+});
+
+test("an extract cannot borrow a later rule file, and with it a later contract", async () => {
+  const { log, add, rules, report } = await scene();
+  const text = ruleFileFor("land", { chainId: 1, contract: "ab".repeat(20) });
+  const claims = { subject: "register:land", contentType: rulesContentType, digest: sha256(encodeUtf8(text)) };
+  const laterFile = { text, proof: await log.proof(await add(keeper, claims)) };
+
+  const { verdict, summary } = await report({ rules: [...rules, laterFile] });
+
+  assert.equal(verdict, "invalid");
+  assert.match(summary, /A rule file is newer than the extract/);
 });

@@ -49,10 +49,13 @@ export interface RegisterFinding {
   readonly confirmation?: Confirmation | undefined;
 }
 
-/** @param verifyEntry verifies the proof of one step's log entry */
+/**
+ * @param place where the extract's receipt puts it
+ * @param verifyEntry verifies the proof of one step's log entry
+ */
 export async function checkRegister(
   proof: ProofFile,
-  origin: string | undefined,
+  place: Pick<EntryVerification, "origin" | "index">,
   verifyEntry: (proof: ProofFile) => Promise<EntryVerification>,
   trust: Trust,
 ): Promise<RegisterFinding> {
@@ -67,7 +70,7 @@ export async function checkRegister(
     const verification = await verifyEntry(entry);
     const { subject, contentType } = entry.statement;
     if (!equalBytes(entry.statement.digest, digest)) throw new AttestryError("VERIFY_DIGEST");
-    if (verification.origin !== origin)
+    if (verification.origin !== place.origin)
       throw new AttestryError("VERIFY_REGISTER", "A change is in another log than the extract.");
     if (verification.status === "open" && verification.unsupportedCheck !== undefined)
       throw unsupportedError({ format: "history", reason: verification.unsupportedCheck.detail });
@@ -93,7 +96,7 @@ export async function checkRegister(
         ledger,
         lastDay,
         force,
-      } = await checkHistory(history, extract, issuer, prove);
+      } = await checkHistory(history, extract, { index: place.index, issuer }, prove);
       if (ledger !== undefined && ledger.proof === undefined)
         throw new IncompleteProofError("the proof of its ledger did not come along. Get a new extract.");
       const ledgerFinding =

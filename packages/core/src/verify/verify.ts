@@ -140,6 +140,7 @@ async function buildReport(
     hasUnproven: hasUnprovenLater,
   } = await checkLaterStatements(target, candidates, verifyOther);
   const laterStatements = [...ownLater, ...(source?.report.later ?? [])];
+  const place = { origin: tree?.origin, index: tree?.receipt.index ?? -1 };
   // Checks that few proofs need are imported on demand, here and below.
   const {
     checks: registerChecks,
@@ -148,7 +149,7 @@ async function buildReport(
   }: RegisterFinding = proof.statement.extract === undefined ||
   (options.isOfEntry && proof.evidence.history === undefined)
     ? { checks: [] }
-    : await (await import("./check-register.ts")).checkRegister(proof, tree?.origin, verifyOther, trust);
+    : await (await import("./check-register.ts")).checkRegister(proof, place, verifyOther, trust);
   const statusProofs = { embeddedProof: proof.evidence.status, fetchedProof: options.status };
   const statusFinding =
     laterStatements.length > 0 ||

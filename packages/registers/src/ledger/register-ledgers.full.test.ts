@@ -114,6 +114,42 @@ test("a register returns to its contract after a start on the wrong ledger", asy
   await client.extract("land", "4711");
 });
 
+test("after a move to another contract, every title gets a valid extract", async (t) => {
+  const data = temporaryFolder(t);
+  const { ana, ben, officer, senior } = partiesOfSale;
+  const first = await start(t, data);
+  await sellTitle(first);
+  const records = [{ number: "1", holders: [{ name: "B. Roth", share: [1, 1] as [number, number] }] }];
+  await createRegisterClient({ url: first.url, token: first.token }).importRecords("land", { records });
+  await first.close();
+
+  const hasRules = Promise.withResolvers<void>();
+  const anchoring = localLedgerWith(temporaryFolder(t), (ledger) => ({
+    follow: (rules) => ledger.follow(rules).then(hasRules.resolve),
+  }));
+  const server = await startTestServer(t, { data, anchoring });
+  const client = createRegisterClient({ url: server.url, token: server.token });
+  const [move = assert.fail()] = await eventually(
+    () => client.proposals("land"),
+    (proposals) => proposals.length === 1,
+  );
+  for (const { sign } of [officer, senior]) await client.approveRules("land", move.id, await sign(move.id));
+  const { ledger } = await awaitConnected(client, "4711");
+  await hasRules.promise;
+  async function checkExtract(number: string, ledgerVersion: number): Promise<void> {
+    const { pdf, proof } = await client.extract("land", number);
+    const { verdict, summary, checks } = await verify({ proof, digest: sha256(pdf), trust: trustIn(server.notary) });
+    assert.equal(verdict, "verified", summary);
+    const { facts } = checks.find(({ name }) => name === "register") ?? {};
+    assert.partialDeepStrictEqual(facts, { contract: ledger?.contract, ledgerVersion, isContractSigned: 1 });
+  }
+
+  await checkExtract("4711", 1);
+  await checkExtract("1", 1);
+  assert.equal((await moveTitle(client, "transfer", ben.party, ana, ben, officer)).state, "registered");
+  await checkExtract("4711", 2);
+});
+
 test("a sale that is being sent to the ledger can no longer be refused, and is registered", async (t) => {
   const data = temporaryFolder(t);
   const [sending, release] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];

@@ -83,6 +83,11 @@ async function askAboutRecord(
   const decisive =
     findings.find(({ answer }) => answer?.isCurrent === false) ??
     findings.filter(({ answer }) => answer).sort((a, b) => (b.answer?.asOf ?? 0) - (a.answer?.asOf ?? 0))[0];
+  const reservation = decisive?.answer?.isCurrent && findCurrencyDoubt(facts, trust);
+  if (reservation) {
+    const { answer: _, ...unanswered } = decisive;
+    return { ...unanswered, warnings: [reservation] };
+  }
   return (
     decisive ?? { ...findings.find(({ ledger }) => ledger), warnings: findings.flatMap(({ warnings }) => warnings) }
   );
@@ -93,13 +98,26 @@ async function askAboutRecord(
  * register has left, or that somebody else has deployed, never learns of a sale.
  */
 function findContractDoubt(facts: RecordFacts, { registers = [] }: Trust): string | undefined {
-  const isItsContract = (entry: TrustedLedger): boolean =>
-    entry.kind === "evm" && entry.chainId === facts.chainId && `0x${encodeHex(entry.contract)}` === facts.contract;
   const newestEntry = registers.findLast(({ name }) => name === registerEntryName(facts.register));
-  if (newestEntry !== undefined && !isItsContract(newestEntry))
+  if (newestEntry !== undefined && !namesContract(newestEntry, facts))
     return "The trust file names another contract for this register than the extract does.";
-  if (facts.isContractSigned === 1 || registers.some(isItsContract)) return undefined;
+  if (facts.isContractSigned === 1 || registers.some((entry) => namesContract(entry, facts))) return undefined;
   return "Nothing that is signed names the extract's contract, and neither does a trust file.";
+}
+
+/**
+ * Says why a contract without a later version does not prove that the extract is current. The register may have left
+ * that contract since, or have come to it only after the extract and a later change.
+ */
+function findCurrencyDoubt(facts: RecordFacts, { registers = [] }: Trust): string | undefined {
+  if (facts.isContractSigned === 0)
+    return "The extract does not show that this contract kept the register when the extract was issued. Get a new extract.";
+  if (registers.some((entry) => namesContract(entry, facts))) return undefined;
+  return "The register may have moved to another contract. Check again with the agency's newest trust file.";
+}
+
+function namesContract(entry: TrustedLedger, { chainId, contract }: RecordFacts): boolean {
+  return entry.kind === "evm" && entry.chainId === chainId && `0x${encodeHex(entry.contract)}` === contract;
 }
 
 async function askNode(node: LedgerNode, facts: RecordFacts, now: number): Promise<RecordFindings> {

@@ -23,6 +23,7 @@ import {
   hashesIn,
   isGranted,
   isPublicRegister,
+  isSameAddress,
   type RecordState,
   type Rules,
   signPaper,
@@ -202,9 +203,13 @@ async function registerExtract(
   await checkCurrentOnLedger(tx, record);
   const onLedger = await proveOnLedger(tx, record);
   if (onLedger !== undefined && "awaitFinal" in onLedger) return onLedger;
-  const history = { ...(await gatherHistory(tx, record, notary)), ledger: onLedger?.proof };
-  const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const { rules } = tx.ruleBook.current(register);
+  const hasMoved = record.ledger !== undefined && !isSameAddress(record.ledger, rules.ledger);
+  const history: History = {
+    ...(await gatherHistory(tx, record, notary)),
+    [hasMoved ? "ledgerAfterMove" : "ledger"]: onLedger?.proof,
+  };
+  const extract = { register, record: number, version, step: sha256(lastStep.step) };
   const voidedBy = await readVoidingOrder(tx, record);
   const subjectsOf = await readPaperSubjects(tx, record, listDigest);
   const registerAndProve = async (file: Uint8Array, values: History["values"]): Promise<Uint8Array> => {
@@ -257,6 +262,9 @@ async function gatherHistory(
   for (const { entry } of steps)
     ruleHashes.add(ruleFiles.findLast((file) => Number(file.entryIndex) < entry)?.rules.hash ?? "");
   const files = ruleFiles.filter(({ rules }) => ruleHashes.has(rules.hash));
+  // Verifiers take the register's contract from the last rule file.
+  const currentFile = ruleFiles.at(-1);
+  if (currentFile && !isSameAddress(files.at(-1)?.rules.ledger, currentFile.rules.ledger)) files.push(currentFile);
   const records = new Set(parsedSteps.map((step) => step.record));
   const erasureQueries = [...records].map((number) => context.reader.listErasures(record.register, number));
   const erasures = (await Promise.all(erasureQueries)).flat();

@@ -1,11 +1,11 @@
 /** The proof, for an extract, that a register's ledger has the record. */
 import { AttestryError } from "@attestry/core";
 import { waitFor } from "@attestry/core/internal/every";
-import { headOf, ledgerRecord, type RecordState, recordSubject } from "@attestry/core/register";
+import { headOf, isSameAddress, ledgerRecord, type RecordState, recordSubject } from "@attestry/core/register";
 import type { ProvenRecord } from "@attestry/ledger";
 import type { ReadContext } from "../../store/state/register-context.ts";
 
-/** An imported record has just been put on the ledger, in a block that is not final yet. */
+/** A record has just been put on the ledger, in a block that is not final yet. */
 export interface PendingBlock {
   /**
    * Call it outside the write lock, so that steps go on meanwhile.
@@ -14,7 +14,10 @@ export interface PendingBlock {
   awaitFinal(deadline: number): Promise<void>;
 }
 
-/** Undefined without a ledger. @throws UNAVAILABLE_LEDGER */
+/**
+ * Undefined without a ledger. A record that has had no step on the register's present contract is copied there first.
+ * @throws UNAVAILABLE_LEDGER
+ */
 export async function proveOnLedger(
   { ledgers, ruleBook }: ReadContext,
   record: RecordState,
@@ -23,7 +26,7 @@ export async function proveOnLedger(
   const { rules } = ruleBook.current(register);
   if (rules.ledger === undefined) return undefined;
   const ledger = ledgers.ledgerOf(register);
-  if (ledger === undefined)
+  if (ledger === undefined || !isSameAddress(ledger.address, rules.ledger))
     throw new AttestryError(
       "UNAVAILABLE_LEDGER",
       "The register's ledger cannot be reached yet. Try again in a moment.",
@@ -36,7 +39,7 @@ export async function proveOnLedger(
     const message = `${number} has just been put on the register's ledger. Ask for its extract again once that block is final.`;
     throw new AttestryError("UNAVAILABLE_LEDGER", message, { data: { reason: "not-final" } });
   }
-  if (record.ledger === undefined && !(await isFinal())) {
+  if (!isSameAddress(record.ledger, rules.ledger) && !(await isFinal())) {
     await ledgers.backfill(rules, [ledgerState]);
     if (!(await isFinal())) return { awaitFinal };
   }
