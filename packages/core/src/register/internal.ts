@@ -57,6 +57,7 @@ export {
 export { privacyOf } from "./field-privacy.ts";
 export { findLosers, mayRename } from "./find-losers.ts";
 export { isHidingStep } from "./hiding-steps.ts";
+export { findExceededContractLimit } from "./ledger/contract-limits.ts";
 export { beginsLedgerExposure, canWithholdRecords } from "./ledger-exposure.ts";
 export { countDifferences, type JsonObject, mergeTemplate } from "./merge-template.ts";
 export {

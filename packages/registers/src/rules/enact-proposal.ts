@@ -1,6 +1,7 @@
 /** Puts a fully approved change of rules in force, and carries the other proposals over to the new version. */
 import { AttestryError } from "@attestry/core";
 import type { RulesChange } from "@attestry/core/client";
+import { findExceededContractLimit } from "@attestry/core/internal/register";
 import {
   describeAmendment,
   isSameAddress,
@@ -12,8 +13,9 @@ import {
 } from "@attestry/core/register";
 import { reevaluateInOrder, reevaluatePending } from "../applications/advance-application.ts";
 import type { StoredProposal } from "../store/register-store.ts";
-import { findAgreedProposal, listRemovalsBy } from "../store/state/agreed-rules.ts";
+import { findAgreedProposal, listRemovals, listRemovalsBy } from "../store/state/agreed-rules.ts";
 import type { RegisterContext, WriteLock } from "../store/state/register-context.ts";
+import { checkWorksOnLedger } from "./ledger-obstacles.ts";
 import { describeChange, findCurrentRules, listPendingProposals, withLedgerWait } from "./list-proposals.ts";
 
 /**
@@ -43,11 +45,14 @@ async function catchUpWithVotes(context: RegisterContext, register: string): Pro
 
 /**
  * Enacts a fully approved proposal. On a ledger it takes effect there first (`renewRules`).
- * @throws CONFLICT_EXISTS while another version is being sent to the ledger
+ * @throws CONFLICT_EXISTS while another version is being sent to the ledger; as `checkWorksOnLedger`
  */
 export async function enactProposal(writeLock: WriteLock, proposal: StoredProposal): Promise<RulesChange> {
   const { register, id } = proposal;
-  if (findCurrentRules(writeLock, register)?.ledger === undefined) return putInForce(writeLock, proposal);
+  const currentRules = findCurrentRules(writeLock, register);
+  checkWorksOnLedger(currentRules, parseRules(proposal.text));
+  if (currentRules?.ledger === undefined) return putInForce(writeLock, proposal);
+  await dropDeadEnd(writeLock, proposal);
   const agreedProposal = await findAgreedProposal(writeLock, register);
   if (agreedProposal !== undefined && agreedProposal.id !== id) {
     const { version } = parseRules(agreedProposal.text);
@@ -63,6 +68,22 @@ export async function enactProposal(writeLock: WriteLock, proposal: StoredPropos
   }
   await writeLock.putProposal(proposal);
   return describeChange(writeLock, register, proposal);
+}
+
+/**
+ * An agreed version never takes effect if its contract is being left, or has no room for it. It gives way to a proposal
+ * that keeps every agreed removal from office.
+ */
+async function dropDeadEnd(writeLock: WriteLock, { register, id, text }: StoredProposal): Promise<void> {
+  const agreedProposal = await findAgreedProposal(writeLock, register);
+  if (agreedProposal === undefined || agreedProposal.id === id) return;
+  const [agreedRules, nextRules] = [parseRules(agreedProposal.text), parseRules(text)];
+  const { ledger } = writeLock.ruleBook.current(register).rules;
+  if (!isSameAddress(agreedRules.ledger, ledger)) return;
+  if (isSameAddress(nextRules.ledger, ledger) && findExceededContractLimit(agreedRules) === undefined) return;
+  const removals = await listRemovals(writeLock, register);
+  if (removals.every(({ office, party }) => !nextRules.officials[office]?.includes(party)))
+    await writeLock.dropProposals(register, []);
 }
 
 /**

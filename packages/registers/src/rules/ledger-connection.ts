@@ -10,7 +10,9 @@ import { reevaluatePending } from "../applications/advance-application.ts";
 import type { RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import { catchUpWithLedger } from "./ledger-catch-up.ts";
 import { awaitsLedgerConsent } from "./ledger-consent.ts";
-import { proposeRenewal, proposeRules } from "./rule-proposals.ts";
+import { proposeMove, proposeNoLedger } from "./ledger-departure.ts";
+import { belongsOffLedger } from "./ledger-obstacles.ts";
+import { proposeRules } from "./rule-proposals.ts";
 
 export interface LedgerConnectionDeps {
   readonly context: RegisterContext;
@@ -37,7 +39,12 @@ export function connectLedger(
   const registersOnLedger = context.ruleBook.registers.filter(
     (name) => context.ruleBook.history(name).at(-1)?.rules.ledger !== undefined,
   );
-  for (const register of new Set([...requestedRegisters, ...registersOnLedger])) {
+  const mustStayOff = (register: string): boolean => belongsOffLedger(context.ruleBook, register);
+  for (const register of registersOnLedger.filter(mustStayOff))
+    proposeNoLedger(context, register).catch((error: unknown) => {
+      logger.error({ err: error, register }, "taking the register off its ledger cannot be proposed");
+    });
+  for (const register of new Set([...requestedRegisters.filter((name) => !mustStayOff(name)), ...registersOnLedger])) {
     if (host === undefined)
       logger.error({ register }, "the register is on a ledger, and the notary was started without one");
     else void connectWithRetries(deps, register, host);
@@ -57,6 +64,8 @@ async function connectWithRetries(
       const { entryIndex, rules } = context.ruleBook.current(register);
       const currentAddress = rules.ledger;
       const ledger = await openRegister(await listKnownContracts(context, register), logParty);
+      const isItsContract = isSameAddress(context.ruleBook.current(register).rules.ledger, ledger.address);
+      if (!isItsContract && belongsOffLedger(context.ruleBook, register)) return;
       if (awaitsLedgerConsent(context.ruleBook.current(register).rules)) {
         await askOfficers(deps, register, ledger.address);
         continue; // they may have approved another notary's contract
@@ -128,8 +137,7 @@ async function moveToContract(context: RegisterContext, register: string, addres
     context.ruleBook.setLedger(register, ledger);
     throw new AttestryError("UNAVAILABLE_LEDGER", "Another notary has just put the register on the ledger.");
   }
-  await context.transact((writeLock) => proposeRenewal(writeLock, register));
-  await context.renewRules(register);
+  await proposeMove(context, register);
   if (isSameAddress(context.ruleBook.current(register).rules.ledger, address)) return;
   const message = `The contract of the register "${register}" is not on this ledger. Start the server with the ledger that has it. If the contract is lost or outdated, the office holders must approve a new one: attestry register rules ${register}`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "contract-unapproved" } });

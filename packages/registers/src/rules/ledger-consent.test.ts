@@ -41,9 +41,26 @@ test("a rule file that names a first ledger", async (t) => {
     assert.equal(await isOnLedger("births"), true);
   });
 
-  await t.test("waits for the recorder, since a counter shields and withholds", async () => {
+  await t.test("is refused for a recording desk, whichever comes first", async () => {
     await admin.proposeOfficials("instruments", { recorder: [officer.party] });
-    assert.deepEqual((await proposeLedger("instruments")).proposal?.missing, [{ as: "recorder" }]);
+    await assert.rejects(proposeLedger("instruments"), /recording desk .* Keep this register off the ledger/);
+
+    const desk = await readRules("instruments");
+    const { shield: _, ...steps } = desk.steps;
+    await admin.proposeRules("papers", JSON.stringify({ ...desk, register: "papers", steps, ledger }));
+    await assert.rejects(propose("papers", { steps: desk.steps }), /recording desk .* in a register of its own/);
+  });
+
+  await t.test("is refused for rules that the contract has no room for, whichever comes first", async () => {
+    const transfer = {
+      ...land.steps.transfer,
+      needs: [...land.steps.transfer.needs, ["officer", "senior", "surveyor"]],
+    };
+    const steps = { ...land.steps, transfer };
+    const tooLarge = { code: "POLICY_LEDGER", message: /steps.transfer.needs\[\d\]: the contract has room for 2/ };
+    await assert.rejects(copyLand("large", { steps, ledger }), tooLarge);
+    await copyLand("large", { ledger });
+    await assert.rejects(propose("large", { steps }), tooLarge);
   });
 
   await t.test("needs officers if rules that hide come with the ledger, or after it", async () => {

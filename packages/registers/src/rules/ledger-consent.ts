@@ -7,6 +7,7 @@ import { AttestryError } from "@attestry/core";
 import { needsOfficers } from "@attestry/core/internal/proposal";
 import { beginsLedgerExposure, canWithholdRecords } from "@attestry/core/internal/register";
 import { type Missing, missingForAmendment, type RegisterParty, type Rules } from "@attestry/core/register";
+import { checkWorksOnLedger, findObstacleWarning } from "./ledger-obstacles.ts";
 
 /** Whether the register stays off a ledger until its officers approve. An empty one does too, since it will fill. */
 export function awaitsLedgerConsent(rules: Rules): boolean {
@@ -19,26 +20,28 @@ export function missingWithLedgerConsent(current: Rules, next: Rules, signers: r
 }
 
 function describeExposure(rules: Rules): string {
-  const counter = rules.kind === "recorder" ? " On a ledger, the counter cannot record, correct or shield." : "";
-  return `The register "${rules.register}" hides records from the public, or can. A ledger shows the number, the steps and the parties' keys of each record that is changed or certified, for good, even if it is sealed, removed or expunged. It shows no names.${counter}`;
+  return `The register "${rules.register}" hides records from the public, or can. A ledger shows the number, the steps and the parties' keys of each record that is changed or certified, for good, even if it is sealed, removed or expunged. It shows no names.`;
 }
 
 export const listApprovingOffices = ({ amend }: Rules): string => [...new Set(amend.flat())].join(", ");
 
 /**
  * @param current undefined for a new register, whose first rules nobody approves
- * @throws POLICY_LEDGER if the change would put hidden records on a ledger while no officer can be asked
+ * @throws POLICY_LEDGER if the change would put hidden records on a ledger while no officer can be asked, and as
+ *   `checkWorksOnLedger`
  */
 export function checkLedgerApprovers(current: Rules | undefined, next: Rules): void {
+  checkWorksOnLedger(current, next);
   if (!beginsLedgerExposure(current, next) || (current !== undefined && needsOfficers(current))) return;
   const remedy = current ? `appoint: ${listApprovingOffices(current)}` : 'create the register without "ledger"';
   const message = `${describeExposure(next)} Its officers must approve that, so first ${remedy}.`;
   throw new AttestryError("POLICY_LEDGER", message, { data: { reason: "no-approvers" } });
 }
 
-/** For the operator of a register that is on a ledger, or is to go on one. Undefined if it can hide nothing. */
+/** For the operator of a register that is on a ledger, or is to go on one. Undefined if it works there, and can hide nothing. */
 export function findExposureWarning(rules: Rules): string | undefined {
-  if (!canWithholdRecords(rules)) return undefined;
+  const obstacleWarning = findObstacleWarning(rules);
+  if (obstacleWarning !== undefined || !canWithholdRecords(rules)) return obstacleWarning;
   const exposure = describeExposure(rules);
   if (rules.ledger !== undefined) return `${exposure} This register has a ledger already.`;
   const condition = needsOfficers(rules)

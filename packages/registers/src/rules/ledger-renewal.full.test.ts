@@ -114,11 +114,13 @@ async function prepare(t: TestContext): Promise<Stage> {
   const judge = createIssuer().signer;
   const { registers, close } = await open(data, ledger);
   const offices = { officer: [officer.party], senior: [senior.party], court: [partyOf(judge.publicKey)] };
-  await registers.proposeOfficials("land", offices, settled);
+  const conveyancer = createPerson();
+  await registers.proposeOfficials("land", { ...offices, conveyancer: [conveyancer.party] }, settled);
   await registers.importRecords("land", { records: [{ number: "1", holders: [{ name: "A", share: [1, 1] }] }] });
   const [holder] = (await registers.getRecord("land", "1", anonymousViewer)).holders;
   const { state, message } = await apply(registers, "identify", give(holder?.party ?? "", owner), [
     owner,
+    conveyancer,
     officer,
     senior,
   ]);
@@ -255,4 +257,32 @@ test("a register whose contract is gone moves to a new one once the office holde
   );
   await close();
   await checkAgreement({ ...stage, ledger }, 3);
+});
+
+test("a version that waits for a lost contract moves along with the register", async (t) => {
+  const stage = await prepare(t);
+  const { data, senior, successor } = stage;
+  const first = await open(data, { ...stage.ledger, follow: async () => away() });
+  const officials = { senior: [senior.party, successor.party], court: [] };
+  const { id = "" } = (await first.registers.proposeOfficials("land", officials, settled)).proposal ?? {};
+  const approveAll = async (registers: Registers, id: string): Promise<void> => {
+    for (const who of [stage.officer, senior])
+      await registers.approveRules("land", id, writeApproval(await who.sign(id)));
+  };
+  await approveAll(first.registers, id);
+  await first.close();
+
+  const ledger = createMemoryRegisterLedger("7b".repeat(20));
+  const { registers, close } = await open(data, ledger);
+  const findMove = async () => (await registers.listProposals("land")).find((proposal) => proposal.id !== id);
+  await until(async () => (await findMove()) !== undefined);
+  await approveAll(registers, (await findMove())?.id ?? "");
+
+  const rules = parseRules(registers.getRules("land").text);
+  await close();
+  assert.deepEqual(
+    [rules.ledger, rules.officials["senior"], rules.officials["court"]],
+    [ledger.address, officials.senior, []],
+  );
+  assert.deepEqual(await Array.fromAsync(auditData({ data })), []);
 });

@@ -125,6 +125,7 @@ async function findNextProposal(context: RegisterContext, register: string): Pro
   const agreedProposal = await findAgreedProposal(context, register);
   if (agreedProposal !== undefined || ledger === undefined) return agreedProposal;
   const { rules, text } = context.ruleBook.current(register);
+  if (rules.ledger === undefined) return undefined; // the register has left its ledger
   let renewalText = context.ruleBook.buildRenewalText(register);
   try {
     if (renewalText === undefined) await ledger.follow(rules);

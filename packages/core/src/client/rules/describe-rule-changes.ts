@@ -94,8 +94,8 @@ function describeEdit(comparison: Comparison, edit: RuleEdit): RuleChange[] {
     return [{ concern, subject, lines: formatBoth(comparison, member, edit), official }];
   }
   if (member === "ledger") {
-    const effects = [phrases.ledgerShows, ...(after.kind === "recorder" ? [phrases.counterStops] : [])];
-    return [{ concern, subject, lines: [...(after.ledger ? effects : []), ...formatBoth(comparison, member, edit)] }];
+    const effects = after.ledger ? [phrases.ledgerShows] : [];
+    return [{ concern, subject, lines: [...effects, ...formatBoth(comparison, member, edit)] }];
   }
   if (edit.path.join() === "visibility,public")
     return [{ concern, subject, ...describePublicGrants(comparison, edit) }];

@@ -26,7 +26,6 @@ type Phrase =
   | "chain"
   | "contract"
   | "ledgerShows"
-  | "counterStops"
   | "sealingEnds"
   | "setAside"
   | "corrections"
@@ -90,7 +89,6 @@ export const ruleWords: RuleWords = {
       "adoption), the keys of its parties and signers, shares, amounts, entries, parcels, linked records, which fields " +
       "were set, and the digital fingerprints of its documents. Names and the fields’ values stay off the ledger. Sealing, " +
       "expunging and erasing remove nothing from it.",
-    counterStops: "The recording desk will never again record, correct or shield.",
     sealingEnds: "A seal will no longer hide any record.",
     setAside: "Set aside, and not shown until the officers approve that:",
     corrections: "Correcting the agency’s own mistakes",

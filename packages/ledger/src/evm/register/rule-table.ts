@@ -1,5 +1,6 @@
 /** Encodes a rule file as the 256-bit words that `RegisterRules.sol` loads. */
 import { AttestryError, encodeUtf8, sha256 } from "@attestry/core";
+import { findExceededContractLimit } from "@attestry/core/internal/register";
 import { allows, type EntryRule, nobody, type RegisterParty, type Rules, type StepRule } from "@attestry/core/register";
 import { encodeAbiParameters, keccak256, parseAbiParameters } from "viem";
 import { type Hex, toHex } from "../anchors-contract.ts";
@@ -30,19 +31,17 @@ export const noPasskeyOrigin: PasskeyOrigin = { host: `0x${nobody}`, page: "" };
 const derivedApprovers = ["", "losers", "owner", "taker", "holder", "applicant", "order"];
 /** Offices are numbered from here. Lower numbers are for `derivedApprovers`: the approvers that the contract derives itself. */
 const firstOfficeNumber = 16;
-const limits = { states: 15, kinds: 16, steps: 128, offices: 48, needs: 8, choices: 2 } as const;
 
 /**
  * @param logParty the party whose key admits steps
  * @throws MALFORMED_RULES if the contract has no room for them
  */
 export function encodeRuleTable(rules: Rules, logParty: RegisterParty): RuleTable {
-  const { states, entries, steps, officials } = rules;
+  const { entries, steps, officials } = rules;
   const offices = Object.keys(officials);
-  checkLimit("states", states.length, limits.states);
-  checkLimit("entries", Object.keys(entries).length, limits.kinds);
-  checkLimit("steps", Object.keys(steps).length, limits.steps);
-  checkLimit("officials", offices.length, limits.offices);
+  const limit = findExceededContractLimit(rules);
+  if (limit !== undefined)
+    throw new AttestryError("MALFORMED_RULES", `The rule file cannot be stored on a ledger: ${limit}.`);
   const passkeyOrigin = passkeyOriginOf(rules);
   return {
     version: BigInt(rules.version),
@@ -54,7 +53,7 @@ export function encodeRuleTable(rules: Rules, logParty: RegisterParty): RuleTabl
           ? noPasskeyOrigin.host
           : keccak256(encodeAbiParameters(pageParameters, [passkeyOrigin.host, passkeyOrigin.page])),
     },
-    steps: Object.entries(steps).map(([name, step]) => encodeStepWord(name, step, rules)),
+    steps: Object.values(steps).map((step) => encodeStepWord(step, rules)),
     kinds: Object.values(entries).map((entry) => encodeKindWord(entry, rules)),
     officials: [...new Set(Object.values(officials).flat())].map((party) => ({
       party: `0x${party}`,
@@ -95,7 +94,7 @@ export function passkeyOriginOf({ page }: Rules): PasskeyOrigin | undefined {
   return page === undefined ? undefined : { host: toHex(sha256(encodeUtf8(new URL(page).hostname))), page };
 }
 
-function encodeStepWord(name: string, step: StepRule, rules: Rules): bigint {
+function encodeStepWord(step: StepRule, rules: Rules): bigint {
   const { from, to, opens, needs, checks, replaces, notice } = step;
   const kinds = Object.keys(rules.entries);
   const stateNumberOf = (stateName: string | undefined): number => rules.states.indexOf(stateName ?? "") + 1;
@@ -107,8 +106,6 @@ function encodeStepWord(name: string, step: StepRule, rules: Rules): bigint {
     checks.includes("leaves joint"),
   ];
   const courtIndex = Object.keys(rules.officials).indexOf("court");
-  checkLimit(`steps.${name}.needs`, needs.length, limits.needs);
-  checkLimit(`steps.${name}.notice`, notice, 65_535);
   const fields: [at: number, value: number | bigint][] = [
     [0, toBitMask(["none", ...rules.states], (stateName) => from.includes(stateName))],
     [16, stateNumberOf(to)],
@@ -119,10 +116,9 @@ function encodeStepWord(name: string, step: StepRule, rules: Rules): bigint {
     [72, notice],
     [88, toBitMask(["", ...rules.states], (stateName) => rules.held.includes(stateName))],
     [104, courtIndex < 0 ? 0 : firstOfficeNumber + courtIndex],
-    ...needs.flatMap((need, needIndex) => {
-      checkLimit(`steps.${name}.needs[${needIndex}]`, need.length, limits.choices);
-      return need.map((word, choice): [number, number] => [128 + 16 * needIndex + 8 * choice, encodeNeed(word, rules)]);
-    }),
+    ...needs.flatMap((need, needIndex) =>
+      need.map((word, choice): [number, number] => [128 + 16 * needIndex + 8 * choice, encodeNeed(word, rules)]),
+    ),
   ];
   let stepWord = 0n;
   for (const [bitOffset, value] of fields) stepWord |= BigInt(value) << BigInt(bitOffset);
@@ -146,10 +142,4 @@ function encodeKindWord({ stops, burdens, reserves, unless }: EntryRule, rules: 
 /** A bit mask of the items that satisfy `predicate`; the first item is the lowest bit. */
 function toBitMask<T>(items: readonly T[], predicate: (item: T) => boolean): bigint {
   return items.reduce((bits, item, index) => (predicate(item) ? bits | (1n << BigInt(index)) : bits), 0n);
-}
-
-function checkLimit(jsonPath: string, count: number, maxCount: number): void {
-  if (count <= maxCount) return;
-  const message = `The rule file cannot be stored on a ledger: ${jsonPath}: the contract has room for ${maxCount}, and there are ${count}.`;
-  throw new AttestryError("MALFORMED_RULES", message, { data: { place: jsonPath } });
 }

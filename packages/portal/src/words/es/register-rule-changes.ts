@@ -38,7 +38,6 @@ export const ruleWords: RuleWords = {
       "adopción), las claves de sus partes y firmantes, cuotas, importes, anotaciones, parcelas, inscripciones vinculadas, " +
       "qué datos se llenaron y las huellas digitales de sus documentos. Los nombres y el contenido de los datos quedan " +
       "fuera de la cadena. Reservar, eliminar o borrar no quita nada de ella.",
-    counterStops: "La ventanilla nunca más podrá inscribir, corregir ni proteger nombres.",
     sealingEnds: "Ya no se ocultará ninguna inscripción reservada.",
     setAside: "Apartado, y no se muestra hasta que los funcionarios lo aprueben:",
     corrections: "Corrección de errores de la agencia",
