@@ -152,8 +152,12 @@ test("a counter", async (t) => {
     );
   });
 
-  await t.test("prints a receipt", { skip: noPdfText }, async () => {
-    const receipt = textOf(await clerk.paper(numbered(42), "receipt"));
-    assert.match(receipt, /Cleo Clerk.*\$10\.00.*\$17\.00\s+2 × \$8\.50.*\$1\.00\s+Total\s+\$28\.00/s);
-  });
+  await t.test(
+    "prints a receipt, with a refund for the name that was corrected away",
+    { skip: noPdfText },
+    async () => {
+      const receipt = textOf(await clerk.paper(numbered(42), "receipt"));
+      assert.match(receipt, /Cleo Clerk.*\$10\.00.*\$17\.00\s+2 × \$8\.50\s+Total\s+\$27\.00.*refunded\s+\$1\.00/s);
+    },
+  );
 });
