@@ -68,11 +68,14 @@ test("mistakes are corrected from a record's history", async (t) => {
     await press(page, "File the correction");
     await sees(page, "Write the parcel’s number, or empty its area.");
     await fill(page, "right-area-1", "");
+    await attach(page, testFile("old-book.pdf", await paper("the old book")));
     await look(page, "correct-owner-form");
     await submit("Mistyped from the old book.");
 
     for (const official of [officer, senior])
       await approveAs(official, ["Ana Varga, instead of Ana Vraga", "Mistyped from the old"], "correct-owner-approval");
+    const filed = await admin.application("land", applicationOn(page));
+    await admin.approve("land", filed.application, await people.conveyancer.sign(hashOf(filed)));
     await desk.open(undefined, "/registers/land/records/2");
     await page.locator(".holders").getByText("Ana Varga").waitFor();
     await sees(page, "Corrected by application");
@@ -107,6 +110,7 @@ test("mistakes are corrected from a record's history", async (t) => {
     await page.reload();
     await sees(page, "A party has the name of Eve Oak, an official of this register.");
     await look(page, "correct-parcel-application");
+    await admin.refuse("land", applicationOn(page), "The map was right.");
   });
 
   await t.test("a right to certificates for the wrong person", async () => {
@@ -186,6 +190,7 @@ test("mistakes are corrected from a record's history", async (t) => {
     await admin.importRecords("land", { records: [{ number: "3", holders, parcels: [{ number: "P3" }] }] });
     await openForm("land", "3", "Cy Oak");
     for (const checkbox of await page.getByLabel("Owns jointly").all()) await checkbox.check();
+    await attach(page, testFile("deed.pdf", await paper("the deed")));
     await submit("The deed says joint tenants.");
 
     await approveAs(officer, ["jointly with others"], "correct-joint-approval");
