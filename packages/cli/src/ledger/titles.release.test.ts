@@ -43,7 +43,7 @@ test("a title is confirmed by the other members, and a node tells of its sale wh
     url: notary.url,
     token: readFileSync(join(notary.data, "admin.token"), "utf8").trim(),
   });
-  const { ana, ben, officer, senior } = partiesOfSale;
+  const { ana, ben, officer, senior, conveyancer } = partiesOfSale;
   const approve = (member: string): Promise<string> =>
     attestry(
       "ledger",
@@ -56,7 +56,7 @@ test("a title is confirmed by the other members, and a node tells of its sale wh
       "--key",
       join("others", member, "account.key"),
     );
-  for (const [office, { party }] of Object.entries({ officer, senior })) {
+  for (const [office, { party }] of Object.entries({ conveyancer, officer, senior })) {
     const printed = await attestry("register", "appoint", "land", office, party, ...server);
     assert.match(
       printed,
@@ -77,7 +77,7 @@ test("a title is confirmed by the other members, and a node tells of its sale wh
   const [holder] = (await client.record("land", "4711")).holders;
   const saveExtract = async (name: string) =>
     writeFileSync(join(home, name), (await client.extract("land", "4711")).pdf);
-  await moveTitle(client, "identify", holder?.party ?? "", ana, officer, senior);
+  await moveTitle(client, "identify", holder?.party ?? "", ana, conveyancer, officer, senior);
   await saveExtract("ana.pdf");
   assert.equal((await moveTitle(client, "transfer", ana.party, ben, ana, officer)).state, "registered");
   await saveExtract("ben.pdf");
