@@ -29,7 +29,7 @@ import { startTestServer, temporaryFolder } from "../../../server/test-kit/notar
 import { edit } from "../../../server/test-kit/tampering.ts";
 import { officeAt, startInstruments } from "../../test-kit/counter.ts";
 import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
-import { createPerson, startRegister } from "../../test-kit/register.ts";
+import { clientOf, createPerson, startRegister } from "../../test-kit/register.ts";
 import { blindingSubject } from "../store/state/blinding.ts";
 import { stateContentType } from "../store/state/register-facts.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
@@ -95,7 +95,7 @@ test("a follower is notified when an application is lodged and when it is signed
 
   const feed = await (await server.fetch("/v1/registers/land/records/1/feed.atom")).text();
   assert.match(feed, /<title>Land register: 1<\/title>/);
-  assert.match(feed, /<title>Someone has applied for a change\. Transfer: /);
+  assert.match(feed, /<title>Someone has applied for a change\. Transfer \(change of owner\): record 1</);
   assert.doesNotMatch(feed, /Moreau/);
   assert.ok(!feed.includes(`applications/${application - 1}"`), "the other title has a feed of its own");
 
@@ -236,6 +236,14 @@ test("following a house covers the recorder's documents, by mail, feed and webho
     const day = new Date(until).getUTCDate();
     assert.match(mail, new RegExp(`último día para oponerse es el ${day} de `));
     assert.match(await readFeed(), new RegExp(`last day to object is \\w+ ${day}, `));
+  });
+
+  await t.test("an owner who follows by passkey hears of a document on their own land", async () => {
+    await clientOf(server, people.owner).followByMail("land", "owner@example.org");
+    const { body } = await smtp.mailTo("owner@example.org", /#confirm=/);
+    await anybody.confirmMail(/#confirm=(\S+)/.exec(body)?.[1] ?? "");
+    await record("lien", "P1", { publicNames: ["P1"] });
+    assert.match((await smtp.mailTo("owner@example.org", /#stop=/)).body, /Lien: Mill Lane 3/);
   });
 
   await t.test("the audit accepts these alerts, and misses one that was deleted", async () => {
