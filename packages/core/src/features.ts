@@ -20,13 +20,21 @@ export interface PreviewFeature {
 }
 
 export type StableId =
-  "files" | "storedFiles" | "registers" | "recordings" | "backups" | "witnesses" | "ledgers" | "databases" | "linux";
+  | "files"
+  | "storedFiles"
+  | "registers"
+  | "recordings"
+  | "backups"
+  | "witnesses"
+  | "ledgers"
+  | "ledgerRegisters"
+  | "databases"
+  | "linux";
 
 export type PreviewId =
   | "feeds"
   | "guard"
   | "recordClasses"
-  | "ledgerRegisters"
   | "wallets"
   | "attestation"
   | "hardwareModules"
@@ -51,6 +59,7 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
   backups: { status: "stable", name: "Backups and restores" },
   witnesses: { status: "stable", name: "Witnesses, mirrors and time stamps" },
   ledgers: { status: "stable", name: "Anchors on the built-in chain, geth and Corda" },
+  ledgerRegisters: { status: "stable", name: "Registers on the built-in chain and geth" },
   databases: { status: "stable", name: "SQLite and PostgreSQL" },
   linux: { status: "stable", name: "Linux with systemd" },
 
@@ -74,13 +83,6 @@ export const features: Readonly<Record<StableId, StableFeature> & Record<Preview
     reason: "A file cannot be moved back after it is given a record class with too long a period.",
     help: ["vault set-class", "vault reclassify"],
     guides: ["files/stored-files.md#dispose-of-exhibits", "reference/stored-files-reference.md#retention"],
-  },
-  ledgerRegisters: {
-    status: "preview",
-    name: "Registers on a ledger",
-    reason: "After a move to another contract, a changed record gets no extract until its next change.",
-    help: ["up --ledger-registers"],
-    guides: ["trust/ledgers.md#put-a-register-on-a-ledger"],
   },
   wallets: {
     status: "preview",
