@@ -23,9 +23,11 @@ function chooseStories(): Story[] {
   const stories = findStories();
   if (chosenWord !== undefined) return stories.filter(({ name }) => name.includes(chosenWord));
   if (isFullDepth()) return stories;
-  // One of the other stories could cost as much as the gate has for the whole sample.
-  const quickStories = stories.filter(({ name, cases }) => tierOf(name) === "quick" && cases === undefined);
-  return sampleCases(quickStories, 2);
+  // A slow file or a model-based test could cost more than the gate has for the whole sample.
+  const quickStories = stories.filter(
+    ({ name, cases }) => tierOf(name) === "quick" && !name.endsWith("promises.test.ts") && cases === undefined,
+  );
+  return sampleCases(quickStories, 4);
 }
 
 test("with three notaries", { skip: postgres.skip ?? false }, async (t) => {
