@@ -116,7 +116,7 @@ test("a share is sold once all parties that the rules require have signed; the e
   assert.equal((await register(home, "import", "land", "titles.csv")).imported, 1);
   const extract = await run(["register", "extract", "land", "8301", "--out", "old.pdf", ...notaryArgs], { home });
   assert.equal(extract.code, 0, extract.stderr);
-  const [owner, buyer, [officer, senior]] = [await key("owner"), await key("buyer"), await officers()];
+  const [owner, buyer, [officer, senior, judge]] = [await key("owner"), await key("buyer"), await officers()];
   const apply = (step: string, by: string, ...change: string[]): Promise<Json> =>
     register(home, "apply", "land", "8301", step, "--key", by, "--instrument", "deed.txt", ...change);
   const approve = (application: number, by: string): Promise<Json> =>
@@ -128,7 +128,8 @@ test("a share is sold once all parties that the rules require have signed; the e
     ["waiting", ["officer", "senior"]],
   );
   await approve(identified.application, officer);
-  assert.equal((await approve(identified.application, senior)).state, "registered");
+  await approve(identified.application, senior);
+  assert.equal((await approve(identified.application, judge)).state, "registered");
 
   const sale = ["--from", "A. Moreau", "--to", buyer, "--name", "B. Diaz", "--share", "1/2"];
   const sold = await apply("transfer", owner, ...sale);
@@ -173,10 +174,10 @@ test("a mortgage ends only when its lender signs; an officer may refuse an appli
   writeFileSync(join(home, "titles.csv"), "number,holder,share\n8401,D. Chen,1/1\n");
   writeFileSync(join(home, "deed.txt"), "a loan");
   await register(home, "import", "land", "titles.csv");
-  const [owner, bank, [officer, senior]] = [await key("chen"), await key("bank"), await officers()];
+  const [owner, bank, [officer, senior, judge]] = [await key("chen"), await key("bank"), await officers()];
   const act = (step: string, by: readonly string[], ...change: string[]): Promise<Json> =>
     applyAs(home, "8401", step, by, ...change);
-  await act("identify", [owner, officer, senior], "--from", "D. Chen", "--to", owner);
+  await act("identify", [owner, officer, senior, judge], "--from", "D. Chen", "--to", owner);
   const mortgage = ["--add", "mortgage", "--to", bank, "--name", "Kent Bank", "--amount", "250000"];
   assert.equal((await act("charge", [owner, officer], ...mortgage)).state, "registered");
   const [charge] = (await register(home, "show", "land", "8401")).entries;
@@ -208,7 +209,7 @@ test("a frozen title cannot be sold; the waiting sale is registered once the fre
   const [owner, buyer, [officer, senior, judge]] = [await key("okoye"), await key("lind"), await officers()];
   const act = (step: string, by: readonly string[], ...change: string[]): Promise<Json> =>
     applyAs(home, "8501", step, by, ...change);
-  await act("identify", [owner, officer, senior], "--from", "E. Okoye", "--to", owner);
+  await act("identify", [owner, officer, senior, judge], "--from", "E. Okoye", "--to", owner);
 
   const sale = await act("transfer", [owner, officer], "--from", "E. Okoye", "--to", buyer, "--name", "F. Lind");
   assert.deepEqual([sale.state, sale.reason], ["waiting", "APPROVALS"]);
