@@ -24,6 +24,7 @@ import {
   type Step,
   signApproval,
 } from "@attestry/core/register";
+import { eventually } from "../../ledger/test-kit/chain.ts";
 import type { Role } from "../../notary/src/access/roles.ts";
 import type { ServerOptions } from "../../server/src/app/server.ts";
 import { createIssuer, now, signerOf, startTestServer, type TestServer } from "../../server/test-kit/notary.ts";
@@ -141,7 +142,13 @@ export async function fillOffices(
   const senior = createPerson();
   const surveyor = createPerson();
   const conveyancer = createPerson();
-  const offices = { officer: [officer], senior: [senior], surveyor: [surveyor], court: [judge], conveyancer: [conveyancer] };
+  const offices = {
+    officer: [officer],
+    senior: [senior],
+    surveyor: [surveyor],
+    court: [judge],
+    conveyancer: [conveyancer],
+  };
   const parties = Object.entries(offices).map(([office, people]) => [office, people.map(({ party }) => party)]);
   await administrator.proposeOfficials("land", Object.fromEntries(parties));
 
@@ -181,7 +188,12 @@ export async function fillOffices(
       const from = { party: holder?.party ?? "" };
       const change: Change[] = [{ verb: "move", from, to: { party: owner.party }, share: [1, 1] }];
       const asked = { record: number, name: "identify", change };
-      const { state, message } = await apply(asked, owner, conveyancer, officer, senior);
+      const { application } = await apply(asked, owner, conveyancer, officer, senior);
+      // An application that waits without a reason is on its way to a ledger.
+      const { state, message } = await eventually(
+        () => registrar.application("land", application),
+        ({ state, reason }) => state !== "waiting" || reason !== undefined,
+      );
       if (state !== "registered") throw new Error(`the owner of ${number} was not identified: ${message}`);
     },
   };

@@ -72,7 +72,8 @@ for (const heard of [false, true]) {
     };
     const logger = pino({ level: "silent" });
     const registers = await openRegisters({ folder, notary, issuer, now, logger });
-    const [owner, buyer, rival, officer, senior] = [
+    const [owner, buyer, rival, officer, senior, clerk] = [
+      createPerson(),
       createPerson(),
       createPerson(),
       createPerson(),
@@ -80,7 +81,11 @@ for (const heard of [false, true]) {
       createPerson(),
     ];
     const settled = async (): Promise<void> => {};
-    await registers.proposeOfficials("land", { officer: [officer.party], senior: [senior.party] }, settled);
+    await registers.proposeOfficials(
+      "land",
+      { officer: [officer.party], senior: [senior.party], clerk: [clerk.party] },
+      settled,
+    );
     await registers.importRecords("land", { records: [{ number: "1", holders: [{ name: "A", share: [1, 1] }] }] });
     const approve = async (state: ApplicationState, who: Person): Promise<ApplicationState> =>
       registers.approve("land", state.application, writeApproval(await who.sign(hashOf(state))));
@@ -93,7 +98,7 @@ for (const heard of [false, true]) {
       return state;
     };
     const [holder] = (await registers.getRecord("land", "1", publicViewer)).holders;
-    await apply("identify", give(holder?.party ?? "", owner), [owner, officer, senior]);
+    await apply("identify", give(holder?.party ?? "", owner), [owner, clerk, officer, senior]);
     const sale = await apply("transfer", give(owner.party, buyer), [owner, buyer]);
     const other = await apply("transfer", give(owner.party, rival), [owner, rival]);
     isCut = true;

@@ -204,7 +204,7 @@ test("what the first application changes about a party does not stop the second"
   async function registerBoth(first: Action, second: Action) {
     const title = await office.open("land", { step: "take-over", row });
     const [earlier, later] = [await title.lodge(first), await title.lodge(second)];
-    await office.approve("land", earlier, officer, senior);
+    await office.approve("land", earlier, clerk, officer, senior);
 
     const overtaken = await office.admin.application("land", later.application);
     assert.equal((await office.approve("land", overtaken, second.by ?? clerk, officer, senior)).state, "registered");

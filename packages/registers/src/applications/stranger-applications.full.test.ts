@@ -62,6 +62,7 @@ test("fresh keys that object and withdraw cannot get a thief's application past 
   await say(stage, accomplice, "objection", theft);
   await assert.rejects(say(stage, owner, "objection", theft), /waits until a registrar has decided/);
   await assert.rejects(say(stage, accomplice, "withdrawal", theft), { code: "POLICY_FORBIDDEN" });
+  await approve(theft, stage.conveyancer); // until then, no registrar can dismiss an objection
   await registrar.setAside("land", theft.application, accomplice.party, "unfounded");
   await say(stage, owner, "objection", theft, "It is mine");
   await say(stage, owner, "objection", theft, "said again");
@@ -219,7 +220,7 @@ test("beyond the strangers' allowance an application stays unlisted, until a hol
   }
   now += 8 * 3600_000;
   assert.equal((await claim("2", two)).state, "waiting", "the allowance grows again");
-  assert.equal((await stage.approve(own, stage.officer, stage.senior)).state, "registered");
+  assert.equal((await stage.approve(own, stage.conveyancer, stage.officer, stage.senior)).state, "registered");
 });
 
 test("the parties of a listed application can sign it when the strangers' allowance is used up", async (t) => {

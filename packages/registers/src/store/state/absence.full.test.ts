@@ -22,7 +22,7 @@ async function setScene(t: TestContext) {
 }
 
 test("an erasure keeps a name that another record needs, and is refused if it cannot tell", async (t) => {
-  const { server, admin, apply, edit, officer, senior } = await setScene(t);
+  const { server, admin, apply, edit, officer, senior, conveyancer } = await setScene(t);
   const erase = (number: string) =>
     createRegisterDataClient({ url: server.url, token: server.token }).erase("land", number, {
       order: "5".repeat(64),
@@ -36,7 +36,7 @@ test("an erasure keeps a name that another record needs, and is refused if it ca
     for (const number of numbers) {
       const from = { party: (await admin.record("land", number)).holders[0]?.party ?? "" };
       const change = [{ verb: "move", from, to: { party: who.party }, share: [1, 1] }] as const;
-      await apply({ about: ["land", number, "identify"], change }, who, officer, senior);
+      await apply({ about: ["land", number, "identify"], change }, who, conveyancer, officer, senior);
     }
     return who;
   };

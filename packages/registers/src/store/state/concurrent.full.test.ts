@@ -5,7 +5,7 @@ import { findingsOf } from "../../../../server/test-kit/backup.ts";
 import { createPerson, type Person, startRegister } from "../../../test-kit/register.ts";
 
 test("a person who is identified on several titles at the same moment gets one name, which never changes", async (t) => {
-  const { server, registrar, anybody, apply, approve, officer, senior } = await startRegister(t);
+  const { server, registrar, anybody, apply, approve, officer, senior, conveyancer } = await startRegister(t);
   const owner = createPerson();
   const titles = Array.from({ length: 8 }, (_, at) => `KT${at}`);
   const titleOf = (number: string) => ({ number, holders: [{ name: `Moreau of ${number}`, share: [1, 1] as const }] });
@@ -14,7 +14,7 @@ test("a person who is identified on several titles at the same moment gets one n
   for (const record of titles) {
     const party = (await anybody.record("land", record)).holders[0]?.party ?? "";
     const change: Change[] = [{ verb: "move", from: { party }, to: { party: owner.party }, share: [1, 1] }];
-    waiting.push(await apply({ record, name: "identify", change }, owner, officer));
+    waiting.push(await apply({ record, name: "identify", change }, owner, conveyancer, officer));
   }
   const nameOn = async (record: string) => (await registrar.record("land", record)).holders[0]?.name;
   // An import locks all records, so the approvals that wait for it start together.

@@ -255,7 +255,7 @@ test("with an older registers.db the seller cannot sell again, and the other rec
 });
 
 test("names, parcels and extracts: deletions are detected, and erased data does not return", async (t) => {
-  const { server, registrar, apply, ownTitle, officer, senior } = await startRegister(t);
+  const { server, registrar, apply, ownTitle, officer, senior, conveyancer } = await startRegister(t);
   const { data } = server;
   const title = (number: string, name: string, parcel = `P${number}`) => ({
     number,
@@ -298,7 +298,11 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
   edit(data, `DELETE FROM secrets WHERE digest = x'${ana}'`);
   await assert.rejects(registrar.extract("land", "1"), mismatch);
   const identify = { ...sale("1", { ...owner, party: ana }, buyer), name: "identify", version: 1 };
-  await assert.rejects(apply(identify, buyer, officer, senior), mismatch, "the title would lose the name for good");
+  await assert.rejects(
+    apply(identify, buyer, conveyancer, officer, senior),
+    mismatch,
+    "the title would lose the name for good",
+  );
   const exporter = createRegisterDataClient({ url: server.url, token: server.token });
   const { records, damaged } = await exporter.exportRecords("land", undefined, { skipDamaged: true });
   assert.deepEqual([records.length, damaged], [3, ["1"]]);
@@ -325,13 +329,19 @@ test("names, parcels and extracts: deletions are detected, and erased data does 
 });
 
 test("an earlier name of a party with a key cannot be put back", async (t) => {
-  const { server, registrar, apply, officer, senior } = await startRegister(t);
+  const { server, registrar, apply, officer, senior, conveyancer } = await startRegister(t);
   const { data } = server;
   const owner = createPerson();
   const identify = async (number: string, name: string) => {
     await registrar.importRecords("land", { records: [{ number, holders: [{ name, share: [1, 1] }] }] });
     const party = (await registrar.record("land", number)).holders[0]?.party ?? "";
-    await apply({ ...sale(number, { ...owner, party }, owner), name: "identify", version: 1 }, owner, officer, senior);
+    await apply(
+      { ...sale(number, { ...owner, party }, owner), name: "identify", version: 1 },
+      owner,
+      conveyancer,
+      officer,
+      senior,
+    );
   };
   const nameOn = async (number: string) => (await registrar.record("land", number)).holders[0]?.name;
   await identify("1", "Ana Roe");

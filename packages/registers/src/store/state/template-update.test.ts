@@ -11,7 +11,7 @@ import { findTemplateOrigin, withTemplateWords } from "./template-update.ts";
 
 /** The origin of a register that has had these rule files. */
 function originOf(...texts: string[]) {
-  const files = texts.map((text, entryIndex) => ({ text, entryIndex, rules: parseRules(text) }));
+  const files = texts.map((text, entryIndex) => ({ text, entryIndex, time: 0, rules: parseRules(text) }));
   return findTemplateOrigin({ current: () => files.at(-1) ?? assert.fail(), history: () => files }, "any");
 }
 
