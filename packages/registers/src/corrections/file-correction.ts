@@ -138,8 +138,9 @@ export async function draftCorrection(
     at,
   };
   if (endsOnlyReservation(rules, record, changes)) return { ...step, name: reservationCorrectionName };
-  if (!affectsKeylessParty(rules, record, step)) return step;
-  return { ...step, name: correctionNameOf(state, true), instruments: step.instruments.concat(table ?? []) };
+  const name = correctionNameOf(state, affectsKeylessParty(rules, record, step));
+  const mayTakeRight = rules.held.length > 0 && (name !== step.name || changes.some(({ verb }) => verb === "end"));
+  return { ...step, name, instruments: step.instruments.concat((mayTakeRight && table) || []) };
 }
 
 function listChanges(

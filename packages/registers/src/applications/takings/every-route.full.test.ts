@@ -16,7 +16,7 @@ import {
   people,
   type TestRecord,
 } from "../../../test-kit/correction-office.ts";
-import { add, divideInto, moveTo } from "../../../test-kit/mistakes.ts";
+import { add, moveTo } from "../../../test-kit/mistakes.ts";
 import { answer, createPerson, hashOf, type Person } from "../../../test-kit/register.ts";
 
 const { officer, senior, clerk, judge, owner, stranger: friend } = people;
@@ -53,6 +53,18 @@ const toSurvivor: ChangePart = ({ holders: [first, second = first] }) => ({
   share: [1, 2],
 });
 
+/** Closes the title, and opens one with the same rights in other land. */
+const moveToSwamp: ChangePart = ({ holders, entries }) => [
+  { verb: "close" },
+  {
+    verb: "open",
+    record: "#a",
+    holders: holders.map(({ party, joint }) => ({ party, share: [1, holders.length], ...(joint && { joint }) })),
+    parcels: [{ number: "Swamp #", area: 600 }],
+    entries: entries.map(({ id }) => id),
+  },
+];
+
 /** Each change, after the verb and object that a step's rule must allow for it. */
 const changes: [Change["verb"], string, ...(Change | ChangePart)[]][] = [
   ["move", "", moveTo(friend)],
@@ -60,7 +72,7 @@ const changes: [Change["verb"], string, ...(Change | ChangePart)[]][] = [
   ["move", "", toSurvivor],
   ["set", "name", rename],
   ["set", "ranks", reverseRanks],
-  ["close", "", divideInto("a", "b")],
+  ["close", "", moveToSwamp],
   ["end", "mortgage", end("mortgage"), add("mortgage", friend)],
   ["end", "lien", end("lien"), add("lien", friend)],
 ];
@@ -231,6 +243,7 @@ test("two officials alone cannot take a right at once", async (t) => {
     await office.open("land", soleTitle),
     await office.open("land", soleTitle),
   ];
+  const withLiens = await office.open("land", soleTitle);
   const puppets = {
     clerk: createPerson(),
     conveyancer: createPerson(),
@@ -260,6 +273,52 @@ test("two officials alone cannot take a right at once", async (t) => {
     const waiting = namesOf((await tryEvery(async () => appointedAfter, signers, routes)).get("NOTICE"));
     for (const name of ["tidy: move", "tidy: add lease", "dealing-on-paper: move", "carry-out-order: move"])
       assert.ok(waiting.includes(name), `${name} is not among ${waiting}`);
+  });
+
+  await t.test("new rules cannot disguise a lost rank, a new burden or other land", async () => {
+    const needs = ["applicant", "officer"];
+    await changeRules(({ entries, steps }) => {
+      entries["life-estate"] = {};
+      steps.note = {
+        from: ["open"],
+        needs,
+        change: ["add restriction", "add life-estate", "add lien", "set ranks"],
+        ground: "x",
+      };
+      steps.cede = { ...steps.assign, needs, change: [...steps.assign.change, "set ranks"] };
+    });
+    const ownLien: ChangePart = ({ entries }) => ({ verb: "end", entry: entries.at(-1)?.id ?? "" });
+    /** Puts the friend's first lien ahead of the mortgage. */
+    const promote: ChangePart = ({ entries }) => {
+      const [mortgage = "", lien = "", first = ""] = entries.flatMap(({ id, rank }) => (rank ? id : []));
+      return { verb: "set", ranks: [first, mortgage, lien, entries.at(-1)?.id ?? ""] };
+    };
+    const lien: Action = { step: "file-lien", by: friend, change: [add("lien", friend)] };
+    for (const action of [lien, lien]) await withLiens.take(action);
+
+    const actions: Action[] = [
+      { step: "note", change: [add("restriction", friend)] },
+      { step: "note", change: [add("life-estate", friend)] },
+      { step: "cede", change: [promote, ownLien, add("lien", owner)] },
+      { step: "split-on-paper", change: [moveToSwamp] },
+    ];
+    for (const action of actions) {
+      const route = { name: action.step, lodge: (title: TestRecord) => title.lodge({ ...action, by: friend }) };
+      const signers = [officer, senior, puppets.clerk, puppets.surveyor];
+      assert.equal(await attempt(withLiens, route, signers), "NOTICE", action.step);
+    }
+  });
+
+  await t.test("a burden that names no holder is guarded too", async () => {
+    const row = { number: "E1", holders: [{ name: "Bo Varga", share: [1, 1] as const }] };
+    await admin.importRecords("land", { records: [{ ...row, entries: [{ kind: "easement", text: "A way" }] }] });
+    const correction = { records: [row], source: evidence, correct: { reason: "typo" } };
+    const filed = await admin.application(
+      "land",
+      (await admin.importRecords("land", correction)).corrections?.set ?? 0,
+    );
+
+    assert.equal((await sign(filed, officer, senior)).reason, "NOTICE");
   });
 
   await t.test("the notice lasts 15 working days, and no registrar can dismiss an objection", async () => {

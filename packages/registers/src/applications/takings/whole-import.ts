@@ -38,7 +38,8 @@ export async function redoesWholeImport(context: ReadContext, rules: Rules, step
 
   const [imported, ...laterSteps] = await context.reader.readSteps(step.register, step.record);
   if (imported?.origin !== "import") return false;
-  if (context.now() > deadline(imported.parsedStep.at.time, noticeDays, rules.holidays)) return false;
+  // Holidays do not count here, since officials could add past ones to the rules.
+  if (context.now() > deadline(imported.parsedStep.at.time, noticeDays, [])) return false;
   if (laterSteps.some((later) => later.mistake?.set === number && later.number !== step.at.number)) return false;
 
   return isWhole(context, { rules, number, source: imported.sources[0], step });
