@@ -7,7 +7,7 @@ import { isGranted, type RecordState, recordsOf } from "@attestry/core/register"
 import { isSameNumber } from "../fields/names/identifiers.ts";
 import { matchParcel, shortParcelNumbersOf } from "../fields/names/parcel-numbers.ts";
 import { isLocationField } from "../fields/place-fields.ts";
-import { numberWordsOf, searchableFields, shortenAddress } from "../fields/search-words.ts";
+import { numberWordsOf, searchableFields, shortenAddress, wordsOf } from "../fields/search-words.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
@@ -67,9 +67,12 @@ export async function searchByStreet(
   maxCandidates: number,
 ): Promise<SearchHit[]> {
   for (const text of shortenAddress(search.text)) {
+    // A stored address with further words, such as another town or lot, is not the one that was typed.
+    const isSameAddress = (match: { readonly role: string; readonly name: string }): boolean =>
+      isLocationField(match.role) && wordsOf(match.name).length <= wordsOf(text).length;
     const hits = (await Array.fromAsync(searchByWords(context, { ...search, text }, maxCandidates)))
       .flat()
-      .filter(({ matchDetails }) => matchDetails.matches?.some(({ role }) => isLocationField(role)));
+      .filter(({ matchDetails }) => matchDetails.matches?.some(isSameAddress));
     if (hits.length > 0) return hits;
   }
   return [];

@@ -48,6 +48,8 @@ test("an address is found as people write it", async (t) => {
     "7 Oak Ct Apt 2",
     "5 Bay Dr, Ross",
     "5 Bay Dr, Larkspur",
+    "6 Mill Lane South",
+    "8 Elm St, Lot 7",
   ];
   const holders = [{ name: "Ida Owner", share: [1, 1] as const }];
   const records = places.map((place, index) => ({
@@ -74,6 +76,9 @@ test("an address is found as people write it", async (t) => {
     "7 Oak Court, Apartment 2, Larkspur": ["7 Oak Ct Apt 2"],
     "7 Oak Court, Apartment 3, Larkspur": [],
     "5 Bay Drive, Ross, CA 94957": ["5 Bay Dr, Ross"],
+    "5 Bay Drive, Novato": [],
+    "6 Mill Lane North": [],
+    "8 Elm St, Lot 5": [],
   };
   const anybody = createRegisterClient({ url });
   const found = await Array.fromAsync(Object.keys(expectedByText), async (text) => [
