@@ -55,7 +55,7 @@ const receiptMessages = {
 } as const;
 
 /**
- * @param versions after a correction of the fee, the receipt has the last bill, and its difference from the one before
+ * @param versions after a correction of the fee, the receipt has the last bill, and what each correction has changed
  * @throws NOT_FOUND for a record that did not come over the counter
  */
 export function describeReceipt(
@@ -65,16 +65,20 @@ export function describeReceipt(
 ): Paper {
   const { context, profile, notary, number, fieldValues, language, officer } = input;
   const messages = receiptMessages[language];
-  const [last, previous] = versions.filter((version) => version.bill !== undefined).toReversed();
-  const correction = last && previous && correctionRows(input, last, previous);
-  const bill = last?.bill ?? billOf(input);
+  const billed = versions.filter((version) => version.bill !== undefined);
+  const corrections = billed.slice(1).map((version, index) => ({
+    heading: messages.correction.heading,
+    rows: correctionRows(input, version, billed[index] as InstrumentVersion),
+  }));
+  const bill = billed.at(-1)?.bill ?? billOf(input);
   if (bill === undefined && fieldValues["reason"] === undefined)
     throw new AttestryError("NOT_FOUND", `${number} was not recorded at this recording desk, and has no receipt.`);
+  const receiptTitle = corrections.length > 0 ? messages.correction.title : messages.receipt;
   const agencyName = notary.agency?.name ?? paperMessages[language].unnamedAgency;
   return {
     ...timeStyleOf(input),
     agency: notary.agency,
-    title: bill === undefined ? messages.rejection : correction ? messages.correction.title : messages.receipt,
+    title: bill === undefined ? messages.rejection : receiptTitle,
     subtitle: `${localize(profile.title, language) ?? input.rules.title} · ${messages.number(number)}`,
     sections: [
       {
@@ -86,7 +90,7 @@ export function describeReceipt(
         ],
       },
       ...(bill === undefined ? [] : [{ heading: messages.fees, rows: feeRows(bill, language) }]),
-      ...(correction ? [{ heading: messages.correction.heading, rows: correction }] : []),
+      ...corrections,
     ],
     statement: bill === undefined ? messages.rejected(agencyName) : messages.recorded(agencyName),
     officer,

@@ -60,7 +60,7 @@ export async function readBilling(context: ReadContext, record: RecordState): Pr
   return { profile, instrument, charged: parseBill(billJson), due: findBillFor(profile, instrument) };
 }
 
-function listBilledFields(fees: FeeSchedule, day: string): string[] {
+export function listBilledFields(fees: FeeSchedule, day: string): string[] {
   const conditions = feeTableOn(fees, day).items.flatMap(({ when, unless }) => Object.keys({ ...when, ...unless }));
   return ["pages", "counter-basis", ...conditions];
 }

@@ -114,6 +114,10 @@ test("versions of an instrument", { skip: noPdfText }, async (t) => {
     for (const kind of ["stamped", "certified"] as const)
       assert.match(await print(kind), /Pages: 1 · Fee: \$10\.00.*Fee corrected/s);
     assert.deepEqual(await listCharges(number), [3550, 0, -2550]);
+
+    const lines = ["A", "B", "C", "D"].map((name) => ({ role: "grantee", name }));
+    await counter.correctIndex(clerk, number, { version: 3, note: "Misread", lines });
+    assert.match(await print("receipt"), /To be refunded +\$25\.50.*Still to pay +\$\d/s);
   });
 
   await t.test("the fee follows the names and the kind, and a kind that is taxed needs a price", async () => {

@@ -188,4 +188,14 @@ test("mistakes at the counter", async (t) => {
     ];
     for (const [values, message] of refused) await assert.rejects(file(number, 0, values), message);
   });
+
+  await t.test("a value that the fee depends on goes through the counter's form too", async () => {
+    const profile = JSON.parse((await admin.profile(register)).text);
+    profile.fields.format = { label: { en: "Format" }, choices: { odd: { en: "Odd" } } };
+    profile.fees.items.push({ label: { en: "Surcharge" }, for: ["record"], amount: 2500, when: { format: ["odd"] } });
+    await admin.proposeProfile(register, JSON.stringify(profile));
+
+    const number = await record("Surcharged");
+    await assert.rejects(file(number, 0, { fields: { format: "odd" } }), /The fee depends on "format"/);
+  });
 });

@@ -14,7 +14,7 @@ import {
 import { type Hash, type RecordState, valuesIn } from "@attestry/core/register";
 import { correctionError, laterEntryError } from "../../corrections/correction-error.ts";
 import { listLaterSteps } from "../../corrections/undo-step.ts";
-import { billFields, encodeBill, isSameBill, readBilling } from "../../counter/instrument-billing.ts";
+import { billFields, encodeBill, isSameBill, listBilledFields, readBilling } from "../../counter/instrument-billing.ts";
 import { findScanOwner } from "../../counter/instrument-numbers.ts";
 import { hasHiddenParts } from "../../counter/rescan-instrument.ts";
 import type { MistakenStep } from "../../model/corrected-history.ts";
@@ -61,6 +61,12 @@ export async function checkInstrumentValues(
     const [, remedy = "Cancel the entry, and make it again."] = remedies.find(([own]) => own.includes(field)) ?? [];
     throw correctionError("counter", `The recording desk fills in "${field}" itself. ${remedy}`, { field });
   }
+
+  const billing = await readBilling(context, record);
+  const billedFields = billing ? listBilledFields(billing.profile.fees, billing.instrument.day) : [];
+  const billedField = billedFields.find((name) => Object.hasOwn(fields, name));
+  if (billedField !== undefined)
+    throw correctionError("counter", `The fee depends on "${billedField}". ${indexForm}`, { field: billedField });
 
   if (Object.keys(fields).some(isTypedField) && (await isShielded(context, record))) throw revealsError();
 }
