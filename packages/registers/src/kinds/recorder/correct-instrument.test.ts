@@ -190,12 +190,22 @@ test("mistakes at the counter", async (t) => {
   });
 
   await t.test("a value that the fee depends on goes through the counter's form too", async () => {
+    const rules = JSON.parse((await admin.rules(register)).text);
+    rules.fields.format = { type: "choice", of: ["nonstandard"] };
+    const { id } = (await admin.proposeRules(register, JSON.stringify(rules))).proposal ?? assert.fail();
+    await admin.approveRules(register, id, await officer.sign(id));
+
     const profile = JSON.parse((await admin.profile(register)).text);
-    profile.fields.format = { label: { en: "Format" }, choices: { odd: { en: "Odd" } } };
-    profile.fees.items.push({ label: { en: "Surcharge" }, for: ["record"], amount: 2500, when: { format: ["odd"] } });
+    profile.fields.format = { label: { en: "Format" }, choices: { nonstandard: { en: "Nonstandard" } } };
+    profile.fees.items.push({
+      label: { en: "Surcharge" },
+      for: ["record"],
+      amount: 2500,
+      when: { format: ["nonstandard"] },
+    });
     await admin.proposeProfile(register, JSON.stringify(profile));
 
-    const number = await record("Surcharged");
-    await assert.rejects(file(number, 0, { fields: { format: "odd" } }), /The fee depends on "format"/);
+    const { number } = await office.record(await paper("Surcharged"), "lien", "ASH, DI", "YEW, ED");
+    await assert.rejects(file(number, 0, { fields: { format: "nonstandard" } }), /The fee depends on "format"/);
   });
 });
