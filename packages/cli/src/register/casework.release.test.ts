@@ -77,7 +77,7 @@ for (const [where, args] of [
       await text(...all, "senior.pem"),
       /"Old Savings Bank".* only their entries move\n.*Check the person's identity/,
     );
-    await json(...all, "bank.pem");
+    for (const key of ["clerk.pem", "bank.pem"]) await json(...all, key);
     const [charged, other, owned] = [await show("1", 2), await show("2", 2), await show("3", 2)];
     const bank = owned.holders[0].party;
     assert.deepEqual(

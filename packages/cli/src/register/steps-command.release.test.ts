@@ -45,7 +45,7 @@ test("a part of a charged title is sold, both parts keep the charge, and a court
   await register("appoint", "land", ...offices);
   await register("import", "land", "titles.csv", "--mapping", "columns.json");
   const identify = ["--from", "A. Moreau", "--to", "owner.pem"];
-  await apply(["land", "1", "identify"], ["owner", "officer", "senior"], ...identify);
+  await apply(["land", "1", "identify"], ["owner", "judge", "officer", "senior"], ...identify);
   await apply(["land", "1", "charge"], ["owner", "officer"], "--add", "mortgage", "--to", "bank.pem", "--amount", "5");
 
   const parts = ["--into", "1a=P1a:400", "1b=P1b:260", "--holds", "1b=buyer.pem"];
@@ -140,7 +140,7 @@ test("from imported records: a sale pays off the old loan, two heirs inherit, an
   ] as const) {
     const identified = await apply(
       ["land", "11", "identify"],
-      [key, "officer", "senior"],
+      [key, "judge", "officer", "senior"],
       "--from",
       name,
       "--to",
@@ -169,7 +169,8 @@ test("from imported records: a sale pays off the old loan, two heirs inherit, an
   ];
   const { application, state } = await apply(["land", "12", "inherit"], ["owner"], ...heirs);
   assert.equal(state, "waiting", "it is on the work list, and outlasts a weekend");
-  for (const key of ["officer.pem", "senior.pem"]) await register("approve", "land", String(application), "--key", key);
+  for (const key of ["judge.pem", "officer.pem", "senior.pem"])
+    await register("approve", "land", String(application), "--key", key);
   const { holders } = await register("show", "land", "12");
   assert.deepEqual(
     holders.map(({ name, share }: Json) => `${name} ${share}`),
@@ -220,7 +221,7 @@ test("a sole official is told why nothing can be approved, and can work alone on
 
   await propose({ apart: [], amend: ["officer"] });
   await register(...alone);
-  assert.equal((await inherit("2", "officer")).state, "registered");
+  assert.equal((await inherit("2", "officer")).reason, "NOTICE", "one person has given every approval");
 });
 
 test("a table of 10,000 titles is imported whole", async () => {

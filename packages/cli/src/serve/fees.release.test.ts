@@ -79,8 +79,16 @@ test("the cost is shown, and a register waits for other members and then for low
   );
   assert.match((await run(["status", ...server], { home })).stdout, /cost .* up to 0\.\d+ ETH .* a month/);
 
-  const { ana, officer, senior } = partiesOfSale;
-  const appoint = ["register", "appoint", "land", `officer=${officer.party}`, `senior=${senior.party}`, ...server];
+  const { ana, officer, senior, judge } = partiesOfSale;
+  const appoint = [
+    "register",
+    "appoint",
+    "land",
+    `officer=${officer.party}`,
+    `senior=${senior.party}`,
+    `court=${judge.party}`,
+    ...server,
+  ];
   const sentence = new RegExp(
     `waits for 1 more of the ledger's members: ${court}, ${health}\\. .*ledger approve-rules land`,
   );
@@ -122,7 +130,8 @@ test("the cost is shown, and a register waits for other members and then for low
 
   await mineAt(2000);
   const nonce = await readNonce();
-  for (const { sign } of [officer, senior]) await client.approve("land", application, await sign(hashOf(lodged)));
+  for (const { sign } of [judge, officer, senior])
+    await client.approve("land", application, await sign(hashOf(lodged)));
   await eventually(
     () => client.application("land", application),
     ({ message }) => /above the ceiling of 20\.5 gwei/.test(message),

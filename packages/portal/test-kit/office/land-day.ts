@@ -63,6 +63,13 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
   assert.deepEqual([entries.map(({ name }) => name), outline !== undefined], [["Old Savings Bank"], true]);
 }
 
+/** The officer's approval starts the notice period, and the clerk's approval ends it. */
+async function confirmAsClerk(day: Day, step: string): Promise<void> {
+  await approveAtDesk(day, "land", step, "You have approved");
+  await sees(day.desk.page, "It takes effect sooner if one of these people confirms it");
+  await approveAwaiting(day, day.people.clerk, step, "Registered");
+}
+
 /**
  * Identifies a person from the older register at the officer's desk, and returns them with their passkey.
  * @param known their existing passkey; without it, a new one is created
@@ -86,7 +93,7 @@ async function identify(day: Day, name: string, known?: PasskeyHolder): Promise<
   await phone.open(people.senior, address);
   await press(page, "Show with your passkey");
   await approve(page);
-  await approveAtDesk(day, "land", "Passkey of an owner");
+  await confirmAsClerk(day, "Passkey of an owner");
   return who;
 }
 
@@ -242,7 +249,7 @@ export async function inherit(day: Day): Promise<void> {
   await approve(phone.page);
   await sees(phone.page, "Still to approve: The registrar; A second registrar.");
   await approveAwaiting(day, people.senior, "Inheritance");
-  await approveAtDesk(day, "land", "Inheritance");
+  await confirmAsClerk(day, "Inheritance");
   const { holders } = await day.registrar.record("land", "4712");
   assert.deepEqual(
     holders.map(({ party, share }) => [party, share]),

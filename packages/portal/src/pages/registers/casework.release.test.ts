@@ -70,7 +70,7 @@ test("an office identifies a bank once, acts on a signed paper, reads the deed a
       await who.sign(hashOf(await registrar.application("land", application))),
     );
   };
-  for (const { application } of pending) await approveAs(senior, application);
+  for (const { application } of pending) for (const who of [clerk, senior]) await approveAs(who, application);
 
   const lender = await openOwnPhone(t, desk.url(), bank);
   await lender.getByRole("button", { name: "Approve all 2" }).waitFor();
