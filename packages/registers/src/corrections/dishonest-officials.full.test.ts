@@ -231,20 +231,23 @@ test("two dishonest officials", async (t) => {
     });
   });
 
-  await t.test("an owner without a key keeps the title during a notice period, and its followers are told", async () => {
-    const [title, application] = await titleAfter(keylessTitle);
-    const before = await title.describe();
-    const names = { [(await title.read()).holders[0]?.party ?? ""]: "Mal Fox" };
+  await t.test(
+    "an owner without a key keeps the title during a notice period, and its followers are told",
+    async () => {
+      const [title, application] = await titleAfter(keylessTitle);
+      const before = await title.describe();
+      const names = { [(await title.read()).holders[0]?.party ?? ""]: "Mal Fox" };
 
-    for (const correction of [{ names }, { holders: toFox }, { cancel: true }]) {
-      const filed = await attempt(title, { application, ...correction });
-      const news = await anybody.news("land", { record: title.number });
-      const events = news.filter((item) => item.application === filed.application);
-      assert.deepEqual([filed.reason, events.map(({ type }) => type)], ["NOTICE", ["lodged"]]);
-      assert.deepEqual(await title.describe(), before);
-      await registrar.refuse("land", filed.application, "The owner objects.");
-    }
-  });
+      for (const correction of [{ names }, { holders: toFox }, { cancel: true }]) {
+        const filed = await attempt(title, { application, ...correction });
+        const news = await anybody.news("land", { record: title.number });
+        const events = news.filter((item) => item.application === filed.application);
+        assert.deepEqual([filed.reason, events.map(({ type }) => type)], ["NOTICE", ["lodged"]]);
+        assert.deepEqual(await title.describe(), before);
+        await registrar.refuse("land", filed.application, "The owner objects.");
+      }
+    },
+  );
 
   await t.test("the owner and a follower get mail about a correction that needs no consent", async () => {
     const [title, application] = await titleAfter(keyedTitle);

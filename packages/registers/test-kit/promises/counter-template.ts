@@ -67,7 +67,11 @@ const changingSteps: Record<string, ChangingStep> = {
     const file = await scanNewPaper(version + 1);
     const { scan } = await counter.storeScan(file);
     await counter.rescan(number, { version, note: "It was the next customer's", scan });
-    return { fields: { ...fields, pages: String(version + 1) }, scan: file, bill: bill && { ...bill, pages: version + 1 } };
+    return {
+      fields: { ...fields, pages: String(version + 1) },
+      scan: file,
+      bill: bill && { ...bill, pages: version + 1 },
+    };
   },
   async "correct-fee"(counter, { number, bill }, version) {
     const price = 100_000 * (version + 1);
