@@ -32,7 +32,7 @@ export async function cancelImport(
     );
 
   const { members, next } = await listImported(context, view, source, after);
-  const answer = await fileSet(context, { ...request, register, cancel: true, table: source }, members);
+  const answer = await fileSet(context, { ...request, register, cancel: true }, members);
   return { ...answer, ...(next !== undefined && { next }) };
 }
 

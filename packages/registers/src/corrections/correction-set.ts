@@ -27,8 +27,8 @@ export interface SetRequest {
   /** The set to join. */
   readonly with?: number | undefined;
   readonly dryRun?: boolean | undefined;
-  /** The hash of the table that the set cancels, or that has the right values. */
-  readonly table: Hash | undefined;
+  /** The hash of the table that has the right values. */
+  readonly table?: Hash | undefined;
 }
 
 export interface SetMember {

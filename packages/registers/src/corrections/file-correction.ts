@@ -108,7 +108,7 @@ export async function findMistakenStep(
 
 interface SetMembership {
   readonly set?: number;
-  /** The document for a correction that takes a right: the right table, or the one whose import is canceled. */
+  /** The document for a correction that takes a right: the table with the right values. */
   readonly table?: Hash | undefined;
 }
 

@@ -51,11 +51,17 @@ export async function findTaking(context: ReadContext, input: DecisionInput): Pr
   const signers = [...approvals, ...(applied.courtOrder?.approvals ?? [])];
   const hasSigned = (holders: readonly RegisterParty[] = []): boolean => holders.some((one) => signers.includes(one));
   return {
-    hasDocument: parseStepMeaning(step).documents.length > 0 || hasSigned(outsiders.get("court")),
+    hasDocument: restsOnDocument(step) || hasSigned(outsiders.get("court")),
     isConfirmed: outsiders.values().some(hasSigned),
     confirmers: [...outsiders.keys()].map((office) => ({ as: office === "court" ? "order" : office })),
     noticeEnd: findNoticeEnd(context, rules, step),
   };
+}
+
+/** The cancellation of a whole import rests on the table that was imported. */
+function restsOnDocument(step: Step): boolean {
+  const { documents, mistake } = parseStepMeaning(step);
+  return documents.length > 0 || (mistake?.set !== undefined && mistake.isCanceled);
 }
 
 /** A record that a feed has opened only repeats the agency's own system. The feed's alarms guard that record. */
