@@ -28,12 +28,12 @@ test("a template becomes a register of dog licenses by the manual's edits", asyn
 
   await run(["key", "new", "--out", "olga.pem", "--no-passphrase"], { home });
   await register("appoint dogs officer=olga.pem");
-  await register("apply dogs D1 issue-at-counter --set name=Rex owner=Ana valid-until=2999-12-31 --key olga.pem");
+  await register("apply dogs D1 issue-at-counter --set name=Rex owner=Ana valid-until=2999-12-31 --key olga.pem --yes");
   assert.match(await register("certificate dogs D1 --key olga.pem --out rex.pdf"), /Wrote rex.pdf/);
   assert.match((await run(["verify", "rex.pdf", "--server", url], { home })).stdout, /rex.pdf: verified/);
 
   await run(["key", "new", "--out", "ben.pem", "--no-passphrase"], { home });
-  assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem"), /on D2: waiting/);
+  assert.match(await register("apply dogs D2 apply --set name=Fido owner=Ben --key ben.pem --yes"), /on D2: waiting/);
 
   await register("rules land --out land.json");
   assert.match(readFileSync(join(home, "land.json"), "utf8"), /"visibility"/);
