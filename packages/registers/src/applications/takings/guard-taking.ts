@@ -14,6 +14,7 @@ import {
   type Missing,
   preview,
   type RegisterParty,
+  type Rules,
   type Step,
 } from "@attestry/core/register";
 import type { ReadContext } from "../../store/state/register-context.ts";
@@ -45,7 +46,7 @@ export async function findTaking(context: ReadContext, input: DecisionInput): Pr
   const settledRules = await findSettledRules(context, rules, step);
   const askedParties = new Set([...approvals, ...prediction.missing.flatMap(({ party }) => party ?? [])]);
   if (findDispossessed(applied, settledRules).isSubsetOf(askedParties)) return undefined;
-  if (await followsFeed(context, step)) return undefined;
+  if (await followsFeed(context, settledRules, step)) return undefined;
 
   const outsiders = listOutsideSigners(rules, settledRules);
   const signers = [...approvals, ...(applied.courtOrder?.approvals ?? [])];
@@ -64,9 +65,14 @@ function restsOnDocument(step: Step): boolean {
   return documents.length > 0 || (mistake?.set !== undefined && mistake.isCanceled);
 }
 
-/** A record that a feed has opened only repeats the agency's own system. The feed's alarms guard that record. */
-async function followsFeed({ reader, notaryParty }: ReadContext, step: Step): Promise<boolean> {
+/**
+ * A feed only repeats the agency's own system, and has alarms of its own. A feed that the settled rules lack may change
+ * only the records that a feed has opened.
+ */
+async function followsFeed({ reader, notaryParty }: ReadContext, settledRules: Rules, step: Step): Promise<boolean> {
   if (step.applicant !== notaryParty || parseStepMeaning(step).origin !== "feed") return false;
+  if (Object.hasOwn(settledRules.steps, step.name)) return true;
+
   const [first] = await reader.readSteps(step.register, step.record);
   return first === undefined || first.origin === "feed";
 }
