@@ -1,5 +1,10 @@
+import { areaReasons } from "./area-reasons.ts";
+import { fileReasons } from "./file-reasons.ts";
+
 /** The English words of each `Reason`. "{0}" stands for its first value. The portal has the Spanish ones. */
 export const reasonMessages = {
+  ...areaReasons,
+  ...fileReasons,
   // A row's number and place
   "no-number": "it has no number",
   "no-number-column": "no column is mapped to the number",
@@ -40,19 +45,13 @@ export const reasonMessages = {
   "no-end-date-column": "it is not known which column has its end date",
   "unknown-state": 'it is not known what its status "{0}" means',
   "not-imported": 'records with the status "{0}" are not imported, as you chose',
-  "not-an-end": "{0}. If the record has no end date, leave the cell empty",
   "standing-not-read":
     "No column is chosen for the status or for the end date. Check that none of these says that a record has ended: {0}.",
   "long-field": "its {0} is longer than {1} characters",
-  "day-order": '"{0}" does not tell whether the day or the month comes first in {1}',
-  "not-a-day": 'its {0} "{1}" is not a date; write it like 2008-11-10 or 10.11.2008',
-  "part-of-day": "its date ({0}) is not a whole date; correct it, with four digits for the year",
-  "line-length": "its line does not have {0} characters, as the others have, so its cells may be cut or shifted",
   "name-part-kept":
     '"{0}" in the column {1} is kept as a part of a name (rows: {2}). If it means no value, list it under "empty" in the mapping.',
   "name-part-empty":
     '"{0}" in the column {1} is read as no value (rows: {2}). If it is a name, give that column a list without it under "empty" in the mapping.',
-  "no-xml": "XML is not read. Have the system export CSV, text with fixed widths, or a workbook (.xlsx).",
   // Holders
   "no-holder": "it has no holder",
   "no-holder-column": "no column is mapped to the holder",
@@ -101,16 +100,6 @@ export const reasonMessages = {
   "amount-decimals": "has more decimal places than its currency",
   "amount-large": "is too large to be stored exactly",
   // Land
-  "no-unit": "its area {0} has no unit; write one beside it",
-  "unit-column": 'its area may have its unit in "{0}"',
-  "unit-unsaid": '"{0}" does not say its unit',
-  "unit-drawn": 'by the outlines, "{0}" is in {1}',
-  "acres-or-ares": 'its area "{0}" may be in acres or ares; write "ac" or "ares"',
-  "not-an-area": 'its area "{0}" is not a number of square meters, ares, hectares, acres or square feet',
-  "area-unclear": 'its area "{0}" can be read in two ways',
-  "area-mark": 'its area "{0}" is not a number with the decimal mark "{1}"; write the whole column alike',
-  "area-parts": "its area seems to have several parts",
-  "area-part": '"{0}" is not a part of an area in {1}; correct the cell',
   "no-parcel": 'the file of parcels has no {0} "{1}"',
   "parcel-surplus": "row {0} of the file of parcels has more cells than its header",
   arcs: "its outline has arcs; convert them to lines, as ogr2ogr -nlt CONVERT_TO_LINEAR does",
@@ -123,16 +112,13 @@ export const reasonMessages = {
   differs: '{0} is "{1}" in row {2}, and "{3}" in row {4}; correct one, or leave the column out of the mapping',
   its: "its {0}",
   "its-state": "its state",
-  "its-area": "the area of parcel {0} in m²",
   "same-entry":
     "rows {0} and {1} have the same {2}, which may be one or two; write it once, or tell them apart by their text",
   "like-entry":
     "rows {0} and {1} have nearly the same {2}, which may be one or two; write it alike in both, or tell them apart by their text",
   notary: "{0}",
   // Remarks on the files as a whole
-  "unit-fits": "{0} is read in {1}, which fits the outlines.",
   cents: "Amounts without a currency are taken as cents: 80000 is 800.00. If they are whole sums, set their currency.",
-  "year-1900": "Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows: {0}.",
   "no-names":
     'No column is mapped to the field "name", so a search will not find these children, nor a certificate name them.',
   unsearched:
@@ -142,47 +128,7 @@ export const reasonMessages = {
   "old-datum":
     "The coordinate system has an older datum whose shift is not known here. Shapes are right, but may lie some hundred meters off. For their true place, convert the file to WGS 84 in QGIS first.",
   "parcels-skipped": "In the file of parcels, the rows above the header are skipped: {0}.",
-  "one-sheet": 'Only the sheet "{1}" is read, and not: {0}.',
-  "hidden-sheet": 'The sheet "{0}" is hidden. Check that it is not an old copy.',
-  "hidden-rows": "Hidden rows are read too: {0}.",
-  "merged-cells": "Cells that are merged over several rows count for each of them: {0}.",
-  comments: "The comments on these cells are not read: {0}.",
-  "and-more": "{0} and {1} more",
-  "cut-character": "Row {0} is the first with a character that is cut off or not in {1}.",
-  memos: "Columns of memos or binary values are not read: {0}.",
-  "dbf-encoding":
-    'The .dbf file says that it is in {0}: a word reads "{1}". If that is wrong, name the right encoding with --encoding.',
-  // Why a file cannot be read
-  empty: "The file is empty: it has no row of column names.",
-  "empty-workbook": "The workbook is empty.",
-  damaged: "The {0} is truncated or damaged. Copy or save it again.",
-  "other-kind": "This is {0}. {1}",
-  "save-table": "Save the table as a workbook (.xlsx) or as CSV.",
-  "save-sheet": "Save the sheet as CSV (UTF-8), and use that.",
-  "save-map": "Save the layer as a GeoPackage, a zipped shapefile or GeoJSON; QGIS and ogr2ogr can.",
-  unpack: "Unpack it, and import the table that is in it.",
-  "unpack-outer": "Unpack the outer one.",
-  pack: "Put its .shp, .dbf, .prj and .cpg files into one ZIP archive.",
-  "ask-for-table": "Ask for the table that it was made from.",
-  readable: "CSV, workbooks (.xlsx), GeoJSON, zipped shapefiles and GeoPackage can be imported.",
-  "too-large": "The {0}. Split it, and import the parts one at a time.",
-  "many-cells": "The workbook spans more than 50 million cells. Save the sheet as CSV.",
-  formula: "The formula in {0} has no result yet. Open the workbook, and save it.",
-  "unsupported-archive":
-    "The archive has a password or an unusual compression. Pack it again with Deflate, and no password.",
-  "ambiguous-archive": "The archive is ambiguous. {0} Pack it again.",
-  "no-dbf": "The archive has {0}, but not its .dbf file. Add that, and its .prj.",
-  "uneven-shapes": "{0} has {1} shapes, and its .dbf file {2} rows. Save the layer again.",
-  "cut-geojson": "The file looks like GeoJSON but is truncated or damaged.",
-  "not-geojson": "The file is JSON but not a GeoJSON FeatureCollection. Export it as one, or as CSV.",
-  "open-quote": "Row {0} begins a cell with a quotation mark, which is never closed.",
-  "not-unicode":
-    'Line {0} has a character that is not in UTF-8, as when Excel saves a plain "CSV". Save the table as "CSV UTF-8", or set its encoding: with --encoding windows-1252 the line reads "{1}".',
-  "dbf-not-unicode":
-    'The .dbf file is not in UTF-8, and no .cpg file names its encoding. With --encoding windows-1252 a word reads "{0}". If that is wrong, name the right encoding with --encoding.',
-  encoding: '--encoding takes a name such as utf-8, windows-1252, iso-8859-2 or utf-16le, not "{0}".',
-  "header-rows": '--header-rows takes a row such as 5, rows such as 5-6, or none, not "{0}".',
-  "empty-header": "--header-rows names {0}, but the table has nothing there.",
+  // Settings that do not fit the file
   "two-columns": 'The table has two columns "{0}". Rename one.',
   "no-column": 'The table has no column "{0}". It has {1}.{2}',
   "maybe-no-header": " If the table has no header, set --header-rows to none.",

@@ -1,7 +1,11 @@
 /** Spanish words for why an import refuses a row or a file, and for its remarks. */
 import type { ReasonMessages } from "@attestry/intake";
+import { areaReasons } from "./register-area-reasons.ts";
+import { fileReasons } from "./register-file-reasons.ts";
 
 export const reasons: ReasonMessages = {
+  ...areaReasons,
+  ...fileReasons,
   "no-number": "no tiene número",
   "no-number-column": "ninguna columna está asignada al número",
   "not-a-number": "“{0}” no es el número de una inscripción",
@@ -43,20 +47,13 @@ export const reasons: ReasonMessages = {
   "no-end-date-column": "no se sabe qué columna tiene su fecha de fin",
   "unknown-state": "no se sabe qué significa su estado “{0}”",
   "not-imported": "las inscripciones con el estado “{0}” no se importan, como usted eligió",
-  "not-an-end": "{0}. Si la inscripción no tiene fecha de fin, deje la celda vacía",
   "standing-not-read":
     "No se eligió una columna para el estado o para la fecha de fin. Compruebe que ninguna de estas diga que una inscripción ha terminado: {0}.",
   "long-field": "{0} tiene más de {1} caracteres",
-  "day-order": "“{0}” no indica si en {1} va primero el día o el mes",
-  "not-a-day": "en {0}, “{1}” no es una fecha; escríbala como 2008-11-10 o 10.11.2008",
-  "part-of-day": "su fecha ({0}) no está completa; corríjala, con cuatro cifras para el año",
-  "line-length":
-    "su línea no tiene {0} caracteres, como las demás, así que sus celdas pueden estar cortadas o desplazadas",
   "name-part-kept":
     "“{0}” en la columna {1} se conserva como parte de un nombre (filas: {2}). Si significa que no hay valor, indíquelo en la correspondencia (“empty”).",
   "name-part-empty":
     "“{0}” en la columna {1} se lee como falta de valor (filas: {2}). Si es un nombre, indíquelo en la correspondencia (“empty”).",
-  "no-xml": "No se lee XML. Haga que el sistema exporte CSV, texto de ancho fijo o un libro (.xlsx).",
   "no-holder": "no tiene titular",
   "no-holder-column": "ninguna columna está asignada al titular",
   holder: "su titular “{0}” {1}",
@@ -102,16 +99,6 @@ export const reasons: ReasonMessages = {
   "amount-unclear": "puede leerse de dos maneras; escriba todos los decimales",
   "amount-decimals": "tiene más decimales que su moneda",
   "amount-large": "es demasiado grande para guardarlo con exactitud",
-  "no-unit": "su superficie {0} no tiene unidad; escríbala al lado",
-  "unit-column": "la unidad de su superficie puede estar en “{0}”",
-  "unit-unsaid": "“{0}” no indica su unidad",
-  "unit-drawn": "según los contornos, “{0}” está en {1}",
-  "acres-or-ares": "su superficie “{0}” puede estar en acres o en áreas; escriba “ac” o “ares”",
-  "not-an-area": "su superficie “{0}” no es un número de metros cuadrados, áreas, hectáreas, acres o pies cuadrados",
-  "area-unclear": "su superficie “{0}” puede leerse de dos maneras",
-  "area-mark": "su superficie “{0}” no es un número con el separador decimal “{1}”; escriba toda la columna igual",
-  "area-parts": "su superficie parece tener varias partes",
-  "area-part": "“{0}” no es una parte de una superficie en {1}; corrija la celda",
   "no-parcel": "el archivo de parcelas no tiene {0} “{1}”",
   "parcel-surplus": "la fila {0} del archivo de parcelas tiene más celdas que su encabezado",
   arcs: "su contorno tiene arcos; conviértalos en líneas, como hace ogr2ogr -nlt CONVERT_TO_LINEAR",
@@ -123,16 +110,12 @@ export const reasons: ReasonMessages = {
   differs: "{0} es “{1}” en la fila {2} y “{3}” en la fila {4}; corrija una, o deje la columna sin asignar",
   its: "el valor de {0}",
   "its-state": "su estado",
-  "its-area": "la superficie de la parcela {0} en m²",
   "same-entry":
     "las filas {0} y {1} tienen el mismo gravamen, que puede ser uno o dos; escríbalo una vez, o distíngalos por su texto",
   "like-entry":
     "las filas {0} y {1} tienen casi el mismo gravamen, que puede ser uno o dos; escríbalo igual en ambas, o distíngalos por su texto",
   notary: "{0}",
-  "unit-fits": "{0} se lee en {1}, lo que concuerda con los contornos.",
   cents: "Los montos sin moneda se toman como centavos: 80000 es 800.00. Si son sumas enteras, indique su moneda.",
-  "year-1900":
-    "Las bases de datos escriben 1900-01-01 cuando no conocen una fecha. Revise la fecha de nacimiento en estas filas: {0}.",
   "no-names":
     "Ninguna columna está asignada al nombre, así que una búsqueda no encontrará a estas personas, ni un certificado las nombrará.",
   unsearched: "Una búsqueda no mirará en {0}. Si es la dirección del terreno, que es pública, asígnela a la dirección.",
@@ -141,47 +124,6 @@ export const reasons: ReasonMessages = {
   "old-datum":
     "El sistema de coordenadas tiene un datum antiguo cuyo desplazamiento no se conoce aquí. Las formas son correctas, pero pueden quedar a unos cientos de metros de su lugar. Para situarlas bien, convierta antes el archivo a WGS 84 en QGIS.",
   "parcels-skipped": "En el archivo de parcelas se omiten las filas que están sobre el encabezado: {0}.",
-  "one-sheet": "Solo se lee la hoja “{1}”, y no: {0}.",
-  "hidden-sheet": "La hoja “{0}” está oculta. Compruebe que no sea una copia antigua.",
-  "hidden-rows": "También se leen las filas ocultas: {0}.",
-  "merged-cells": "Las celdas combinadas entre varias filas cuentan para cada una: {0}.",
-  comments: "No se leen los comentarios de estas celdas: {0}.",
-  "and-more": "{0} y {1} más",
-  "cut-character": "La fila {0} es la primera con un carácter cortado o que no está en {1}.",
-  memos: "No se leen las columnas de notas largas o de valores binarios: {0}.",
-  "dbf-encoding":
-    "El archivo .dbf dice estar en {0}: una palabra se lee “{1}”. Si no es correcto, indique la codificación en --encoding.",
-  empty: "El archivo está vacío: no tiene una fila con los nombres de las columnas.",
-  "empty-workbook": "El libro está vacío.",
-  damaged: "El archivo está incompleto o dañado. Vuelva a copiarlo o a guardarlo.",
-  "other-kind": "Este tipo de archivo no se puede importar. {1}",
-  "save-table": "Guarde la tabla como libro (.xlsx) o como CSV.",
-  "save-sheet": "Guarde la hoja como CSV (UTF-8) y use ese archivo.",
-  "save-map": "Guarde la capa como GeoPackage, shapefile comprimido o GeoJSON; QGIS y ogr2ogr pueden hacerlo.",
-  unpack: "Descomprímalo e importe la tabla que contiene.",
-  "unpack-outer": "Descomprima el archivo exterior.",
-  pack: "Ponga sus archivos .shp, .dbf, .prj y .cpg en un solo ZIP.",
-  "ask-for-table": "Pida la tabla con la que se hizo.",
-  readable: "Se pueden importar CSV, libros (.xlsx), GeoJSON, shapefiles comprimidos y GeoPackage.",
-  "too-large": "El archivo es demasiado grande. Divídalo e importe las partes una por una.",
-  "many-cells": "El libro abarca más de 50 millones de celdas. Guarde la hoja como CSV.",
-  formula: "La fórmula de {0} aún no tiene resultado. Abra el libro y guárdelo.",
-  "unsupported-archive":
-    "El archivo comprimido tiene contraseña o una compresión poco habitual. Vuelva a comprimirlo con Deflate y sin contraseña.",
-  "ambiguous-archive":
-    "El archivo comprimido es ambiguo: cada programa podría extraer archivos distintos. Vuelva a comprimirlo.",
-  "no-dbf": "El archivo comprimido tiene {0}, pero no su .dbf. Agréguelo, y también su .prj.",
-  "uneven-shapes": "{0} tiene {1} formas, y su .dbf {2} filas. Vuelva a guardar la capa.",
-  "cut-geojson": "El archivo parece GeoJSON, pero está incompleto o dañado.",
-  "not-geojson": "El archivo no es una FeatureCollection de GeoJSON. Expórtelo como tal, o como CSV.",
-  "open-quote": "La fila {0} abre una celda con comillas que nunca se cierran.",
-  "not-unicode":
-    "La línea {0} tiene un carácter que no está en UTF-8, como cuando Excel guarda un “CSV” simple. Guarde la tabla como “CSV UTF-8”, o indique su codificación: con --encoding windows-1252 la línea se lee “{1}”.",
-  "dbf-not-unicode":
-    "El archivo .dbf no está en UTF-8, y ningún .cpg indica su codificación. Con --encoding windows-1252 una palabra se lee “{0}”. Si no es correcto, indique la codificación en --encoding.",
-  encoding: "--encoding admite un nombre como utf-8, windows-1252, iso-8859-2 o utf-16le, no “{0}”.",
-  "header-rows": "--header-rows admite una fila como 5, filas como 5-6, o none, no “{0}”.",
-  "empty-header": "--header-rows indica {0}, pero la tabla no tiene nada ahí.",
   "two-columns": "La tabla tiene dos columnas “{0}”. Cambie el nombre de una.",
   "no-column": "La tabla no tiene la columna “{0}”. Tiene {1}.{2}",
   "maybe-no-header": " Si la tabla no tiene encabezado, escriba none en --header-rows.",
