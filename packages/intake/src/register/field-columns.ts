@@ -10,16 +10,10 @@ import {
 } from "../table/cells/no-value.ts";
 import type { Table } from "../table/read-table.ts";
 import type { Reason } from "../words/reason.ts";
+import { InvalidDayError, toDaySource } from "./day-reader.ts";
 import { personNameFields } from "./empty-cells.ts";
 import { fieldNameOf } from "./field-name.ts";
-import {
-  type DaySource,
-  InvalidDayError,
-  type Mapping,
-  type ReaderFactory,
-  sourceColumnsOf,
-  toDaySource,
-} from "./mapping.ts";
+import { type DaySource, type Mapping, type ReaderFactory, sourceColumnsOf } from "./mapping.ts";
 import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
 
 type FieldEntry = readonly [name: string, value: string];

@@ -1,21 +1,13 @@
 /** Column mappings, and the functions that read a row's values according to a mapping. */
 
 import { decodeCsvCell } from "@attestry/core/internal/cell";
-import { orderOfPattern, readDay } from "../table/cells/date-pattern.ts";
 import type { EmptyTexts } from "../table/cells/no-value.ts";
-import {
-  areDates,
-  type DayOrder,
-  dayOrders,
-  inferDayOrder,
-  isPlaceholderDate,
-  stripTimeOfDay,
-} from "../table/cells/parse-day.ts";
-import { hasNoHeader } from "../table/column-names.ts";
+import type { DayOrder } from "../table/cells/parse-day.ts";
 import type { ColumnPositions } from "../table/column-positions.ts";
-import { isSameName, type Table } from "../table/read-table.ts";
-import { badSettingError, type Reason } from "../words/reason.ts";
-import { createAnswer, type MappingJson, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
+import type { Table } from "../table/read-table.ts";
+import { requireColumnIndex } from "./column-index.ts";
+import { createDayReader } from "./day-reader.ts";
+import { createAnswer, type MappingJson, type MappingQuestion } from "./mapping-question.ts";
 import type { DecimalMark } from "./parse-number.ts";
 
 /** Where a value comes from: columns, whose texts are joined by a space; a constant text; or a column of dates. */
@@ -150,7 +142,7 @@ export function sourceColumnsOf(source: ColumnSource | undefined): readonly stri
 
 export type CellReader = (cells: readonly string[]) => string;
 /** Returns the change to the mapping that replaces this source, for use in an answer. */
-type ToMappingPatch = (source: ColumnSource) => MappingJson;
+export type ToMappingPatch = (source: ColumnSource) => MappingJson;
 export type ReaderFactory = (source: ColumnSource | undefined, toPatch?: ToMappingPatch) => CellReader;
 
 /** The name of the source's column; empty if it has several, or none. */
@@ -189,64 +181,4 @@ export function createCellReader(
       .map((index) => decode(cells[index]?.trim() ?? ""))
       .filter((text) => text !== "")
       .join(" ");
-}
-
-/**
- * Turns a source into a date source if it is a single column with only dates.
- * @param isDate treat the column as dates whatever its cells contain
- */
-export function toDaySource(table: Table, source: ColumnSource, isDate = false): ColumnSource {
-  if ("text" in source || "date" in source || source.length !== 1) return source;
-  const [date = ""] = source;
-  const position = requireColumnIndex(table, date);
-  return isDate || areDates(table.rows.map(({ cells }) => cells[position]?.trim() ?? "")) ? { date } : source;
-}
-
-function requireColumnIndex({ columns, header, rows }: Table, name: string): number {
-  const index = columns.findIndex((column) => isSameName(column, name));
-  const lastIndex = columns.findLastIndex((column) => isSameName(column, name));
-  if (lastIndex !== index && rows.some(({ cells }) => cells[index] !== cells[lastIndex]))
-    throw badSettingError(["two-columns", name]);
-  if (index >= 0) return index;
-  const mayLackHeader = header?.mayBeData || (hasNoHeader(name) && header?.rows[0] !== undefined);
-  throw badSettingError(["no-column", name, columns.join(", "), mayLackHeader ? ["maybe-no-header"] : ""]);
-}
-
-/** Thrown for a cell that should be a date. */
-export class InvalidDayError extends UnreadableRowError {}
-
-function createDayReader(table: Table, { date, order, ...rest }: DaySource, toPatch?: ToMappingPatch): CellReader {
-  const { pattern, firstYear } = rest;
-  const positions = [date].flat().map((name) => requireColumnIndex(table, name));
-  const textOf = (cells: readonly string[]): string => {
-    const dateParts = positions.map((index) => cells[index]?.trim() ?? "");
-    return dateParts.some((part) => part !== "") ? dateParts.join("-") : "";
-  };
-  const texts = table.rows.map(({ cells }) => stripTimeOfDay(textOf(cells)));
-  const resolvedOrder = order ?? orderOfPattern(pattern) ?? inferDayOrder(texts);
-  if (resolvedOrder === undefined) {
-    const example = texts.find((text) => areDates([text]));
-    const reason: Reason = ["day-order", String(date), example];
-    const answers = dayOrders.flatMap((dayOrder) =>
-      toPatch ? createAnswer("order", toPatch({ ...rest, date, order: dayOrder }), dayOrder) : [],
-    );
-    if (answers.length === 0) throw badSettingError(["set-order", reason]);
-    return () => {
-      throw new UnreadableRowError(reason, { code: "order", about: [date].flat().join(", "), answers });
-    };
-  }
-  return (cells) => {
-    const text = textOf(cells);
-    // dBASE files and assessors write dates like 20081110. That could also be a number, so it is read as a date only if
-    // the mapping says so.
-    const isOtherNumber = pattern === undefined && /^(?!1[6-9]|2[01])\d{8}$/.test(stripTimeOfDay(text));
-    if (text === "") return "";
-    const day = isOtherNumber ? undefined : readDay(text, { order: resolvedOrder, pattern, firstYear });
-    if (day === undefined && positions.length > 1) {
-      const cellsText = positions.map((index) => `${table.columns[index]} "${cells[index]?.trim() ?? ""}"`).join(", ");
-      throw new InvalidDayError(["part-of-day", cellsText]);
-    }
-    if (day === undefined) throw new InvalidDayError(["not-a-day", String(date), text]);
-    return isPlaceholderDate(day) ? "" : day;
-  };
 }

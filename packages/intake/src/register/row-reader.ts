@@ -9,6 +9,7 @@ import { type CellUse, isNegativeAnswer } from "../table/cells/no-value.ts";
 import { createExtraCellsCheck, type Table } from "../table/read-table.ts";
 import type { Row } from "../table/split-rows.ts";
 import type { Reason } from "../words/reason.ts";
+import { toDaySource } from "./day-reader.ts";
 import { createDittoCheck } from "./ditto.ts";
 import { ignorePlaceholders } from "./empty-cells.ts";
 import { createEndedCheck } from "./ended-rows.ts";
@@ -21,7 +22,6 @@ import {
   type Mapping,
   type ReaderFactory,
   sourceColumnsOf,
-  toDaySource,
   unansweredPlaceholder,
 } from "./mapping.ts";
 import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
