@@ -1,7 +1,6 @@
 /** Guesses what a table's columns mean, from their names and from a sample. A person checks the guess. */
 import { birthFieldOf, personWordsByField } from "../../register/birth-headers.ts";
 import { findSplitNameColumns } from "../../register/holder-headers.ts";
-import { findSealHeader } from "../../register/sealed-rows.ts";
 import { stripTimeOfDay } from "../../table/cells/parse-day.ts";
 import type { FeedValue } from "../feed-value.ts";
 import { knownCodes, knownColumnGroups, knownColumnNames, toPlainName } from "./known-columns.ts";
@@ -131,11 +130,7 @@ function guessFilePattern(columns: readonly Column[], files: readonly string[]):
 }
 
 function findByName({ key, label }: Meaning, columns: readonly Column[]): Column | undefined {
-  if (key !== "entry seal")
-    return findNamed(columns, [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
-
-  const header = findSealHeader(columns.map(({ name }) => name));
-  return columns.find(({ name }) => name === header);
+  return findNamed(columns, [key.replace(/^\S+ /, ""), label, ...(knownColumnNames[key] ?? [])]);
 }
 
 function findBirthTemplate(meaning: Meaning, columns: readonly Column[]): string | undefined {

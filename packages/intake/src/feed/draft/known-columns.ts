@@ -23,6 +23,7 @@ export const knownColumnNames: Readonly<Record<string, readonly string[]>> = {
   holder: ["owner", "owner name"],
   parcel: ["parcel id", "parcel number", "apn"],
   refers: ["reference by crfn"],
+  "entry seal": ["sealed", "is sealed", "sealed flag", "seal flag", "under seal", "confidential"],
   "entry grantor": ["direct name"],
   "entry grantee": ["indirect name"],
   "entry parcel": ["parcel id", "parcel number", "apn", "folio"],
