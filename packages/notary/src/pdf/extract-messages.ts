@@ -17,6 +17,9 @@ export interface ExtractMessages {
     readonly label: string;
     readonly warning: (count: number) => string;
     readonly item: (application: number, lodged: string) => string;
+    readonly takingHeading: string;
+    readonly takesRight: string;
+    readonly objectUntil: (time: string) => string;
   };
   readonly notExamined: { readonly heading: string; readonly text: (date: string) => string };
   readonly holders: {
@@ -84,6 +87,9 @@ const en: ExtractMessages = {
     warning: (count) =>
       `${count === 1 ? "One application" : `${count} applications`} may still change this record. See the list below.`,
     item: (application, lodged) => `application ${application} of ${lodged}`,
+    takingHeading: "A holder may lose a right",
+    takesRight: "It would take a right from a holder who has not signed.",
+    objectUntil: (time) => `Anybody may object until ${time}.`,
   },
   notExamined: {
     heading: "Carried over from earlier records",
@@ -169,6 +175,9 @@ const es: ExtractMessages = {
     warning: (count) =>
       `${count === 1 ? "Una solicitud puede" : `${count} solicitudes pueden`} cambiar aún esta inscripción. Vea la lista más abajo.`,
     item: (application, lodged) => `solicitud ${application} del ${lodged}`,
+    takingHeading: "Un titular puede perder un derecho",
+    takesRight: "Privaría de un derecho a un titular que no ha firmado.",
+    objectUntil: (time) => `Cualquiera puede oponerse hasta el ${time}.`,
   },
   notExamined: {
     heading: "Trasladada de un registro anterior",

@@ -36,6 +36,11 @@ import { type RecoveryRemark, recoveryNoticesOf } from "./recovery-notice.ts";
 import { reviewNoticeOf } from "./review-notice.ts";
 import { voidNoticesOf } from "./void-notice.ts";
 
+export interface PendingApplication extends Pick<ApplicationSummary, "application" | "name" | "lodgedAt"> {
+  /** Set if the application would take a right from a holder who has not signed. */
+  readonly taking?: { readonly objectUntil: string | undefined } | undefined;
+}
+
 export interface ExtractOptions extends TimeStyle {
   /** The record, with only the names that the extract's reader may see. */
   readonly record: RegisterRecord;
@@ -44,7 +49,7 @@ export interface ExtractOptions extends TimeStyle {
   readonly title: string;
   readonly force: LegalForce;
   /** Applications on the record; undefined if they are not public. */
-  readonly pending: readonly Pick<ApplicationSummary, "application" | "name" | "lodgedAt">[] | undefined;
+  readonly pending: readonly PendingApplication[] | undefined;
   /** For land, what the office's recorder has on it. */
   readonly parcelIndexes?: readonly ParcelIndex[] | undefined;
   /** Set for a recorded instrument, even if nothing refers to it. */
@@ -111,10 +116,12 @@ function describeExtract(options: ExtractOptions): Paper {
 
 function pendingSections({ pending }: ExtractOptions, text: ExtractFormatters): PaperSection[] {
   if (pending === undefined) return [];
-  const { heading, label, item, none } = text.messages.pending;
-  const rows = pending.map(({ application, name, lodgedAt }) =>
-    toLabeledRow(label, `${text.labelFor("steps", name)}: ${item(application, text.formatDate(lodgedAt))}`),
-  );
+  const { heading, label, item, none, takesRight, objectUntil } = text.messages.pending;
+  const rows = pending.map(({ application, name, lodgedAt, taking }) => {
+    const description = `${text.labelFor("steps", name)}: ${item(application, text.formatDate(lodgedAt))}`;
+    const deadline = taking?.objectUntil ? ` ${objectUntil(text.formatTime(taking.objectUntil))}` : "";
+    return toLabeledRow(label, description, taking && takesRight + deadline);
+  });
   return [{ heading, rows, remark: rows.length === 0 ? none : undefined }];
 }
 
@@ -164,8 +171,11 @@ function buildNotices(
   // A struck instrument keeps its state, which alone would be in force.
   const boxes: PaperNotice[] = voidedBy === undefined ? [forceBox] : voidNoticesOf(voidedBy, language);
   boxes.push(...recoveryNoticesOf(recoveries, language, formatDate));
-  if (pending.length > 0)
-    boxes.push({ tone: "warn", heading: messages.pending.heading, text: messages.pending.warning(pending.length) });
+  if (pending.length > 0) {
+    const { heading, takingHeading, warning } = messages.pending;
+    const takesRight = pending.some(({ taking }) => taking !== undefined);
+    boxes.push({ tone: "warn", heading: takesRight ? takingHeading : heading, text: warning(pending.length) });
+  }
   if (firstStep !== undefined && parseStepName(firstStep.name).isImported) {
     const { heading, text } = messages.notExamined;
     boxes.push({ tone: "warn", heading, text: text(formatDate(firstStep.registeredAt)) });
