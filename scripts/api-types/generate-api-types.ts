@@ -31,7 +31,7 @@ const membersAllowingUndefined: Readonly<Record<string, readonly string[]>> = {
   ErasureRequest: ["fields", "holders"],
   ObjectLabel: ["file", "modifiedAt", "preview", "seconds", "thumbnail"],
   RegisterEntry: ["party", "rank", "amount", "currency"],
-  RegisterParcel: ["area"],
+  RegisterParcel: ["area", "statedArea"],
 };
 
 const header = `// biome-ignore-all format: generated

@@ -53,7 +53,7 @@ const importNotes: readonly string[] = [
     "A cell that is merged across rows applies to each.",
   "NULL, N/A and a dash mean an empty cell, and so do the dates 0001-01-01, 1753-01-01 and 1899-12-30. A date with a " +
     "UTC time other than midnight is rejected; any other time of day is dropped.",
-  'Areas are rounded to square meters. "C/O …" among holders\' names becomes the field "care of". An entry that is ' +
+  '"C/O …" among holders\' names becomes the field "care of". An entry that is ' +
     "repeated on each holder's row counts once.",
   'A header of several rows is joined, as in "Child Surname". A column without a header is called "(column D)". If ' +
     '--parcels repeats a column NAME, that one is called "parcels: NAME".',
@@ -233,7 +233,7 @@ function addApplications(command: Command): void {
     "--set <name=value...>",
     "sets details; they are kept encrypted. An empty date, as in last-day=, removes it",
   );
-  applyCommand.option("--parcel <number:area...>", "the land of a new record, with its square meters");
+  applyCommand.option("--parcel <number:area...>", 'the land of a new record: "P1:5000 sq ft", or P1:400 in m²');
   applyCommand.option("--into <record=parcels...>", "the records that a split or merge opens: 4711a=P1:400,P2:60");
   applyCommand.option("--assign", "the agency numbers the records that you call new, or new-1, new-2, …");
   applyCommand.option("--notified", "completes a birth that a hospital has reported, and that you cannot see yet");

@@ -23,7 +23,7 @@ const tableDescriptions: Readonly<Record<string, string>> = {
   records: "One row for each record, with its state, what is closed, and its file.",
   holders: "Who holds each record today, such as the owners of land.",
   entries: "What is entered on each record today: mortgages, parents, or the names under which a deed is indexed.",
-  parcels: "Each record's parcels. Areas are in square meters.",
+  parcels: "Each record's parcels. The area is in whole square meters, and the stated area is as it was given.",
   fields: "Each record's present values.",
   links: "Which record refers to which, such as a release to its mortgage.",
   versions: "Every version of every record: the change that created it, and when.",

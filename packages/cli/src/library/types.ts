@@ -351,7 +351,7 @@ export interface StepOptions extends ReadOptions {
   readonly end?: readonly string[] | undefined;
   /** The fields to set, with their values. They are stored encrypted. */
   readonly set?: Readonly<Record<string, string>> | undefined;
-  /** The land of a new record, with square meters: `["P1:400"]`. */
+  /** The land of a new record, with a unit or in square meters: `["P1:5000 sq ft", "P2:400"]`. */
   readonly parcel?: readonly string[] | undefined;
   /** The records that a split or merge opens: `["4711a=P1:400", "4711b=P2:260"]`. */
   readonly into?: readonly string[] | undefined;

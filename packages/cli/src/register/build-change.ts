@@ -2,6 +2,7 @@
 
 import { AttestryError, tidyText } from "@attestry/core";
 import type { RegisterRecord, RegisterValue } from "@attestry/core/client";
+import { parseTypedArea, squareMetersOf } from "@attestry/core/internal/area";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import { clearOriginal, lateKind } from "@attestry/core/internal/register";
 import {
@@ -192,13 +193,17 @@ function toHolder({ party, share, joint }: RegisterRecord["holders"][number]): H
   return { party, share: parseShare(share) as Share, ...(joint !== undefined && { joint }) };
 }
 
-/** A parcel's number, with its square meters after a colon. */
+/** A parcel's number, with its area after a colon. "12:3a" is all number, and so is "12:3.01:", without the last colon. */
 function readParcel(text: string): Parcel {
-  const [, number = text, area] = /^(.+):(\d+)$/.exec(text) ?? [];
-  return {
-    number,
-    ...(area !== undefined && { area: parseWholeNumber(area, "the area of a parcel", 1, 999_999_999_999) }),
-  };
+  const [, number = text, areaText] = /^(.+): ?([\d.,]+(?:[ a-z].+)?)?$/i.exec(text) ?? [];
+  if (areaText === undefined) return { number };
+
+  const area = parseTypedArea(areaText);
+  if (area !== undefined && squareMetersOf(area) > 0) return { number, ...area };
+  throw new AttestryError(
+    "USAGE",
+    `"${areaText}" is not an area such as 660, "5000 sq ft" or "0.5 acres". If it is part of the parcel's number, write "${text}:".`,
+  );
 }
 
 /** A new record, held by the party in `--to`. */

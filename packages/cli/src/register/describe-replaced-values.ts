@@ -1,6 +1,7 @@
 /** The values that a change replaces, each beside its new value. */
 
 import type { RegisterValue } from "@attestry/core/client";
+import { describeArea } from "@attestry/core/internal/area";
 import { correctionReasonField } from "@attestry/core/internal/register";
 import { quoteTerm, quoteText, readSignedValues } from "@attestry/core/internal/signing";
 import { type Change, nameFieldOf, type Parcel } from "@attestry/core/register";
@@ -43,6 +44,6 @@ function formatPair(label: string, before: string, after: string): string {
 }
 
 function formatParcels(parcels: readonly Parcel[]): string {
-  const texts = parcels.map(({ number, area }) => quoteTerm(number) + (area === undefined ? "" : ` of ${area} m²`));
+  const texts = parcels.map((parcel) => [quoteTerm(parcel.number), describeArea(parcel)].filter(Boolean).join(" of "));
   return texts.join(" and ") || "none";
 }

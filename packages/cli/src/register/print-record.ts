@@ -9,6 +9,7 @@ import type {
   RegisterStep,
   StepChange,
 } from "@attestry/core/client";
+import { formatParcelArea } from "@attestry/core/internal/area";
 import { isNotableChange } from "@attestry/core/internal/day-book";
 import {
   describeVoid,
@@ -23,7 +24,6 @@ import { formatZonedTime } from "@attestry/core/internal/time-zone";
 import { frozenBy, sortByRank } from "@attestry/core/register";
 import { warnIfBehind } from "../settings/stale-warning.ts";
 import { type Output, sanitize } from "../terminal/output.ts";
-import { formatNumber } from "../terminal/progress.ts";
 import { formatAmount } from "./format-money.ts";
 
 /** @param standing only for a recorded instrument */
@@ -56,7 +56,7 @@ export function printRecord(
     output.line(`  ${sanitize(entry.kind).padEnd(11)} ${sanitize(formatEntry(entry, priorityOf(entry, entries)))}`);
   for (const parcel of parcels)
     output.line(
-      `  parcel      ${sanitize(parcel.number)}${parcel.area === undefined ? "" : `, ${formatNumber(parcel.area)} m²`}`,
+      `  parcel      ${sanitize([parcel.number, formatParcelArea(parcel, "en")].filter(Boolean).join(", "))}`,
     );
   for (const { name, value } of fields)
     output.line(`  ${sanitize(`${name}: ${(value ?? "(not shown)").slice(0, 200)}`)}`);

@@ -293,6 +293,7 @@ export const membersOfRegisterRecord = (): v.ObjectEntries => ({
   parcels: v.array(v.object({
     number: v.string(),
     area: v.optional(v.number()),
+    statedArea: v.optional(v.string()),
   })),
   fields: v.array(v.object({
     name: v.string(),

@@ -2160,11 +2160,13 @@ export interface RegisterNews {
   readonly link: string;
 }
 
-/** A parcel, with its area in square metres */
+/** A parcel, with its `area` in whole square meters */
 export interface RegisterParcel {
   /** A record's number: 1 to 128 characters, without NUL */
   readonly number: string;
   readonly area?: number | undefined;
+  /** The area as it was given, such as `5000 sq ft`. It must round to `area`, which you may leave out */
+  readonly statedArea?: string | undefined;
 }
 
 /** How a register is presented */

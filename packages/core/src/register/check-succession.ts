@@ -1,4 +1,5 @@
 /** Split and merge: what successors inherit from closed records. No burden or land may be lost or invented. */
+
 import { parcelsIn } from "./change-verbs.ts";
 import { checkHolders, haveSameHolders } from "./holders.ts";
 import { nameFieldOf } from "./party-names.ts";
@@ -14,6 +15,7 @@ import { refuseStep } from "./refusal-reasons.ts";
 import type { Rules, StepRule } from "./register-rules.ts";
 import type { ChangeOf, Step } from "./register-step.ts";
 import { findDuplicate } from "./rule-schemas.ts";
+import { squareMetersOf } from "./stated-area.ts";
 
 interface SuccessionContext {
   readonly rules: Rules;
@@ -151,9 +153,10 @@ function checkLand({ rules, step, others, recordsBefore }: SuccessionContext, op
  * The total areas may differ by a thousandth or by one square metre, whichever is more, because surveys round. If an
  * old parcel has no recorded area, any new area is accepted.
  */
-function isSameArea(oldParcels: readonly Parcel[], newParcels: readonly Parcel[]): boolean {
+export function isSameArea(oldParcels: readonly Parcel[], newParcels: readonly Parcel[]): boolean {
   if (oldParcels.some(({ area }) => area === undefined)) return true;
   if (newParcels.some(({ area }) => area === undefined)) return false;
-  const totalArea = (parcels: readonly Parcel[]): number => parcels.reduce((sum, { area = 0 }) => sum + area, 0);
+  const totalArea = (parcels: readonly Parcel[]): number =>
+    parcels.reduce((sum, parcel) => sum + squareMetersOf(parcel), 0);
   return Math.abs(totalArea(oldParcels) - totalArea(newParcels)) <= Math.max(1, totalArea(oldParcels) / 1000);
 }

@@ -9,6 +9,7 @@ import { decimalPlacesOf } from "./money.ts";
 import { hashOfValue, isNameField, nameFieldOf } from "./party-names.ts";
 import type { Hash, Holding, Parcel, RegisterParty } from "./record-state.ts";
 import { type Change, type ChangeOf, changeHash, type Step } from "./register-step.ts";
+import { describeArea } from "./stated-area.ts";
 import { parseStepMeaning } from "./step-meaning.ts";
 
 export interface StepDescription {
@@ -187,9 +188,9 @@ function describeNewEntry(change: ChangeOf<"add">, signed: SignedValues): string
   ].join("");
 }
 
-function describeParcel({ number, area, ...rest }: Parcel): string {
+function describeParcel({ number, area, statedArea, ...rest }: Parcel): string {
   assertAllShown(rest);
-  return `parcel ${quoteTerm(number)}${ifSet(area, (size) => ` of ${size} m²`)}`;
+  return `parcel ${quoteTerm(number)}${ifSet(describeArea({ area, statedArea }), (size) => ` of ${size}`)}`;
 }
 
 function describeSetting(change: ChangeOf<"set">, signed: SignedValues): string {

@@ -7,7 +7,7 @@ import { totalShareOf } from "./holders.ts";
 import { nameFieldOf } from "./party-names.ts";
 import {
   charges,
-  haveSameParcels,
+  haveSameLand,
   partiesOf,
   type RecordEntry,
   type RecordState,
@@ -33,7 +33,7 @@ export function findLosers(outcome: StepOutcome, rules: Rules): Set<RegisterPart
   for (const party of [...findRenamedParties(outcome), ...findRenamedInSuccessors(outcome)]) losers.add(party);
   for (const [before, after] of pairWithSuccessors(outcome)) {
     const endsAllRights = rules.held.includes(before.state) && after.every(({ state }) => !rules.held.includes(state));
-    const hasOtherLand = after.includes(outcome.record) && !haveSameParcels(before, outcome.record);
+    const hasOtherLand = after.includes(outcome.record) && !haveSameLand(before, outcome.record);
     if (hasOtherLand) for (const party of partiesOf(before)) losers.add(party);
     for (const { party } of before.holders) {
       const hasSmallerShare = after.some((record) => compareShares(party, record, before) < 0);

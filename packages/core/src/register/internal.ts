@@ -2,6 +2,7 @@
 
 export { findSoleHolderWarning } from "./amendment.ts";
 export { certificateKindsOf } from "./certificate-rules.ts";
+export { isSameArea } from "./check-succession.ts";
 export {
   canceledState,
   cancelsRecord,
@@ -110,7 +111,7 @@ export {
 } from "./proofs-only.ts";
 export { endReasonOfStep, forceOf } from "./record-force.ts";
 export { normalizeRecordNumber } from "./record-numbers.ts";
-export { haveSameParcels, priorityOf } from "./record-state.ts";
+export { haveSameLand, haveSameParcels, priorityOf } from "./record-state.ts";
 export { canExpire, expiredState, isExpiredOn, type LegalForce, legalForceOf } from "./record-validity.ts";
 export { serviceKind } from "./register-kind.ts";
 export { isBlockingKind } from "./register-rules.ts";

@@ -31,7 +31,7 @@ export interface PaperFacts {
   readonly holders: PaperSection;
   /** Kind, name, amount in the currency's minor unit, and currency. */
   readonly entries: PaperSection;
-  /** Number, and area in square metres. */
+  /** Number, area in square meters, and stated area. */
   readonly parcels: PaperSection;
   /** Name and value. */
   readonly fields: PaperSection;

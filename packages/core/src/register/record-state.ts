@@ -5,6 +5,7 @@
 import { fieldDigest } from "./field-digest.ts";
 import type { LedgerRecordState } from "./ledger-address.ts";
 import type { Share } from "./share.ts";
+import { describeArea, type ParcelArea } from "./stated-area.ts";
 
 /** SHA-256: 64 lower-case hexadecimal digits. */
 export type Hash = string;
@@ -68,10 +69,8 @@ export interface RecordEntry {
 }
 
 /** A piece of land, by the number that the survey gave it. */
-export interface Parcel {
+export interface Parcel extends ParcelArea {
   readonly number: string;
-  /** Square metres. */
-  readonly area?: number | undefined;
 }
 
 /** A value stored only as its salted hash (`fieldDigest`). */
@@ -149,9 +148,18 @@ export function partiesOf({ holders, entries }: Pick<RecordState, "holders" | "e
   return new Set([...holders, ...entries].flatMap(({ party }) => party ?? []));
 }
 
-/** Whether both have the same parcels with the same areas, in any order. */
-export function haveSameParcels(first: Pick<RecordState, "parcels">, second: Pick<RecordState, "parcels">): boolean {
-  const keyOf = ({ parcels }: typeof first): string =>
-    JSON.stringify(parcels.map(({ number, area }) => `${area} ${number}`).sort());
-  return keyOf(first) === keyOf(second);
+type Land = Pick<RecordState, "parcels">;
+
+/** Whether both have the same parcels with the same figures and units, in any order. */
+export function haveSameParcels(first: Land, second: Land): boolean {
+  return keyOfLand(first, describeArea) === keyOfLand(second, describeArea);
+}
+
+/** As `haveSameParcels`, but compares only whole square meters: 465 m² and 5000 sq ft are the same land. */
+export function haveSameLand(first: Land, second: Land): boolean {
+  return keyOfLand(first, ({ area }) => area) === keyOfLand(second, ({ area }) => area);
+}
+
+function keyOfLand({ parcels }: Land, areaOf: (parcel: Parcel) => unknown): string {
+  return JSON.stringify(parcels.map((parcel) => `${areaOf(parcel)}: ${parcel.number}`).sort());
 }

@@ -25,6 +25,7 @@ import {
 import type { LedgerAddress } from "./ledger-address.ts";
 import type { Arrival, Field, Hash, Holder, Holding, Parcel, RecordLink, RegisterParty } from "./record-state.ts";
 import type { Share } from "./share.ts";
+import { squareMetersOf } from "./stated-area.ts";
 
 /** The seven verbs. A `record` member names a record other than the step's own. */
 export type Change =
@@ -102,7 +103,20 @@ const numberCodec = visibleTextCodec();
 const idCodec = visibleTextCodec(40);
 const nameCodec = visibleTextCodec(64);
 const holdingCodecs = { party: hashCodec, joint: optionalCodec(countCodec) };
-const parcelCodec = mapCodec<Parcel>({ number: numberCodec, area: optionalCodec(countCodec) });
+const parcelMembersCodec = mapCodec<Parcel>({
+  number: numberCodec,
+  area: optionalCodec(countCodec),
+  statedArea: optionalCodec(nameCodec),
+});
+
+const parcelCodec: CborCodec<Parcel> = {
+  encode: parcelMembersCodec.encode,
+  decode: (value, label) => {
+    const parcel = parcelMembersCodec.decode(value, label);
+    if (parcel.statedArea === undefined || Math.round(squareMetersOf(parcel)) === parcel.area) return parcel;
+    throw new AttestryError(stepErrorCode, `The area of parcel ${parcel.number} does not match its statedArea.`);
+  },
+};
 
 const changeCodec = unionCodec<Change, "verb">("verb", {
   open: mapCodec<ChangeOf<"open">>({

@@ -1,5 +1,6 @@
 /** Areas that are written in several columns: hectares, ares and centiares, or acres, roods and perches. */
 
+import { squareMetersPerUnit } from "@attestry/core/internal/area";
 import { isEmptyPlaceholder } from "../table/cells/no-value.ts";
 import type { Table } from "../table/read-table.ts";
 import { headerWordsOf } from "./column-units.ts";
@@ -7,7 +8,7 @@ import { type Mapping, sourceColumnsOf } from "./mapping.ts";
 import { createAnswer, createIgnoreAnswer, UnreadableRowError } from "./mapping-question.ts";
 import { positionsOf } from "./row-cells.ts";
 
-const squareMetersPerAcre = 4046.8564224;
+const squareMetersPerAcre = squareMetersPerUnit.acres;
 /** The units of each system, the largest first: the last word of a header, and its square meters. */
 const unitSystems: readonly (readonly (readonly [head: RegExp, size: number])[])[] = [
   [[/\b(ha|hectares?|hektar)$/, 10_000], [/\b(a|ar|ares?)$/, 100], [/\b(ca|centiares?|m2|qm)$/, 1]],
@@ -56,7 +57,10 @@ export function findAreaParts(table: Table): string[] {
   return partColumns ?? [];
 }
 
-/** Returns a function that adds up the parts to square meters, or throws `UnreadableRowError`; undefined for other areas. */
+/**
+ * Returns a function that adds up the parts to square meters or acres, without rounding, or throws
+ * `UnreadableRowError`. Undefined for other areas.
+ */
 export function createAreaPartsReader(
   table: Table,
   { area }: Mapping,
@@ -68,7 +72,9 @@ export function createAreaPartsReader(
     const parts = readParts(cells, positions);
     const badPart = findBadPart(parts, sizes);
     if (badPart !== undefined) throw new UnreadableRowError(["area-part", badPart, sourceColumnsOf(area).join(", ")]);
-    return `${Math.round(parts.reduce((sum, part, index) => sum + amountOf(part) * (sizes[index] ?? 0), 0))} m2`;
+    const squareMeters = parts.reduce((sum, part, index) => sum + amountOf(part) * (sizes[index] ?? 0), 0);
+    const [unit, decimals] = Number.isInteger(sizes[0]) ? (["m2", 2] as const) : (["acres", 7] as const);
+    return `${Number((squareMeters / squareMetersPerUnit[unit]).toFixed(decimals))} ${unit}`;
   };
 }
 

@@ -1,6 +1,8 @@
 /** Units in a column's header: "Acres", "Fläche (ha)", "Ownership %". */
 
-const areaUnits: readonly (readonly [head: RegExp, unit: string])[] = [
+import type { AreaUnit } from "@attestry/core/internal/area";
+
+const areaUnits: readonly (readonly [head: RegExp, unit: AreaUnit])[] = [
   [/(acres?|acreage)\b|\w ac$/, "acres"],
   [/\b(hectares?|hectareas|hektar)\b|\w ha$/, "ha"],
   [/(sq ?(ft|feet)|\bft2|\bsquare feet)\b|\w sf$|^(lot|land)sf$/, "sq ft"],
@@ -10,8 +12,8 @@ const areaUnits: readonly (readonly [head: RegExp, unit: string])[] = [
   [/\w (ar|ares)$/, "ares"],
 ];
 
-/** The unit as `parseArea` reads it; undefined if the header names none. */
-export function areaUnitOf(header: string): string | undefined {
+/** Undefined if the header names no unit. */
+export function areaUnitOf(header: string): AreaUnit | undefined {
   const words = headerWordsOf(header.replace(/[([]a[)\]]| in a$/, " ares"));
   return areaUnits.find(([pattern]) => pattern.test(words))?.[1];
 }

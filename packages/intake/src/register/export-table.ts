@@ -28,12 +28,15 @@ const columnNames = {
 type Column = (typeof columnNames)[keyof typeof columnNames];
 const fieldPrefix = "field: ";
 
+/** The column "area" has whole square meters, for programs. This one has the figure and the unit. */
+export const statedAreaColumn = "stated area";
+
 /** A row's cells by column name. Empty cells are left out. */
 export type ExportRow = Readonly<Record<string, string>>;
 
 /** The columns of a table whose records have fields of these names. */
 export function exportColumnsOf(fields: Iterable<string>): string[] {
-  return [...Object.values(columnNames), ...[...fields].map((name) => fieldPrefix + name)];
+  return [...Object.values(columnNames), statedAreaColumn, ...[...fields].map((name) => fieldPrefix + name)];
 }
 
 /** The mapping for a table that `export` wrote; undefined for any other table. */
@@ -47,6 +50,7 @@ export function findExportMapping(table: Table): Mapping | undefined {
   const fields = table.columns.filter((name) => name.startsWith(fieldPrefix));
   return {
     ...(Object.fromEntries(presentColumns.map(([member, name]) => [member, [name]])) as { number: string[] }),
+    ...(table.columns.includes(statedAreaColumn) && { area: [columnNames.area, statedAreaColumn] }),
     fields: Object.fromEntries(fields.map((name) => [name.slice(fieldPrefix.length), [name]])),
     isOwn: true,
   };
@@ -59,7 +63,7 @@ export function toExportRows(record: OldRecord): ExportRow[] {
     const holder = holders[index];
     const parcel = parcels[index];
     const entry = entries[index];
-    const row: Record<Column, string | number | undefined> = {
+    const row: Record<Column | typeof statedAreaColumn, string | number | undefined> = {
       number,
       state,
       holder: holder?.name,
@@ -75,6 +79,7 @@ export function toExportRows(record: OldRecord): ExportRow[] {
       currency: entry?.currency,
       until: entry?.until,
       text: entry?.text,
+      [statedAreaColumn]: parcel?.statedArea,
     };
     const fieldCells =
       index > 0 ? [] : Object.entries(fields).map(([name, value]) => [fieldPrefix + name, value] as const);

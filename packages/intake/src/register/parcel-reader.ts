@@ -1,10 +1,19 @@
 /** Reads a row's parcel and its area. A bare number is taken as square meters only if nothing suggests another unit. */
 
+import {
+  type AreaUnit,
+  type ParcelArea,
+  parseFigure,
+  squareMetersOf,
+  squareMetersPerUnit,
+} from "@attestry/core/internal/area";
 import { isInDegrees, type Polygon, readShape } from "../outline/polygons.ts";
+import { createEmptyTest } from "../table/cells/no-value.ts";
 import { isSameName, type Table } from "../table/read-table.ts";
 import type { Reason } from "../words/reason.ts";
 import { createAreaPartsCheck, createAreaPartsReader } from "./area-parts.ts";
 import { areaUnitOf, headerWordsOf, isBareNumber } from "./column-units.ts";
+import { statedAreaColumn } from "./export-table.ts";
 import {
   type CellReader,
   headerOf,
@@ -15,18 +24,11 @@ import {
 } from "./mapping.ts";
 import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
 import type { ParsedRow } from "./merge-rows.ts";
-import {
-  type DecimalMark,
-  inferDecimalMark,
-  isAreaUnit,
-  parseArea,
-  parseNumber,
-  squareMetersOf,
-} from "./parse-number.ts";
+import { type DecimalMark, inferDecimalMark, isAreaUnit, parseAreaCell } from "./parse-number.ts";
 
 export interface ParcelReader {
-  /** @throws UnreadableRowError */
-  read(cells: readonly string[], recordNumber: string): ParsedRow["parcel"];
+  /** The number is empty if the row has only an area. @throws UnreadableRowError */
+  read(cells: readonly string[]): ParsedRow["parcel"];
   readonly notes: readonly Reason[];
 }
 
@@ -40,9 +42,13 @@ export function createParcelReader(
   decimal?: DecimalMark,
 ): ParcelReader {
   const readNumber = createTextReader(mapping.parcel);
-  const readArea = createTextReader(mapping.area);
   const readStatedUnit = createTextReader(mapping.areaUnit);
-  const [column = ""] = Array.isArray(mapping.area) ? mapping.area : [];
+  const [column = "", secondColumn] = Array.isArray(mapping.area) ? mapping.area : [];
+  const isExport = secondColumn === statedAreaColumn;
+  const readAreaText = createTextReader(isExport ? [column] : mapping.area);
+  const readExportedArea = createTextReader(isExport ? [secondColumn] : undefined);
+  const isEmpty = createEmptyTest(mapping.empty, column, "code");
+  const readArea: CellReader = (cells) => (isEmpty(readAreaText(cells)) ? "" : readAreaText(cells));
   const usesDecimalPoint = mapping.area === undefined || table.numeric?.some((name) => isSameName(name, column));
   const decimalMark = usesDecimalPoint
     ? "."
@@ -69,16 +75,25 @@ export function createParcelReader(
     if (isUnitStated && unit === "") throw new UnreadableRowError(["no-unit", cell]);
     return `${cell} ${unit}`.trim();
   };
+  const parse = (text: string, mark: DecimalMark | undefined): ParcelArea | undefined => {
+    if (text === "") return undefined;
+    const area = parseAreaCell(text, mark);
+    if ("reason" in area) throw new UnreadableRowError(area.reason, area.isAmbiguous && decimalMarkQuestion);
+    return squareMetersOf(area) > 0 ? area : undefined;
+  };
   return {
     notes: "note" in inferred ? [inferred.note] : [],
-    read(cells, recordNumber) {
+    read(cells) {
       const question = checkAreaParts(cells);
       if (question !== undefined) throw question;
-      const areaText = (readAreaParts ?? readAreaWithUnit)(cells);
-      const size = areaText === "" ? 0 : parseArea(areaText, decimalMark);
-      if (typeof size === "object") throw new UnreadableRowError(size.reason, size.isAmbiguous && decimalMarkQuestion);
-      const parcelNumber = readNumber(cells) || (size > 0 && !mapping.isOwn ? recordNumber : "");
-      return parcelNumber === "" ? undefined : { number: parcelNumber, ...(size > 0 && { area: size }) };
+
+      const area = readAreaParts ? parse(readAreaParts(cells), ".") : parse(readAreaWithUnit(cells), decimalMark);
+      const exportedArea = parse(readExportedArea(cells), ".");
+      if (area && exportedArea && area.area !== exportedArea.area)
+        throw new UnreadableRowError(["areas-differ", readArea(cells), readExportedArea(cells)]);
+
+      const parcel = { number: readNumber(cells), ...(exportedArea ?? area) };
+      return parcel.number === "" && parcel.area === undefined ? undefined : parcel;
     },
   };
 }
@@ -96,7 +111,7 @@ type UnitInference =
   | { readonly unit: string; readonly note: Reason }
   | { readonly why: Reason; readonly question: MappingQuestion };
 
-const candidateUnits = ["m2", "sq ft", "acres", "ha", "ares"];
+const candidateUnits = ["m2", "sq ft", "acres", "ha", "ares"] as const;
 
 /**
  * Infers the unit of a column whose header names none. If it cannot, returns the message with which the rows are
@@ -123,13 +138,13 @@ function inferUnit(
     const value =
       index % sampleInterval === 0 &&
       isBareNumber(readArea(row.cells)) &&
-      parseNumber(readArea(row.cells), decimalMark ?? ".");
+      Number(parseFigure(readArea(row.cells), decimalMark ?? "."));
     return value ? [{ value, outlineArea: outlineAreaOf(readOutline(table.converted?.(row) ?? row.cells)) }] : [];
   });
   const samplesWithOutline = sample.filter(({ outlineArea }) => outlineArea > 0);
-  const fitsOutlines = (unit: string): boolean =>
+  const fitsOutlines = (unit: AreaUnit): boolean =>
     samplesWithOutline.filter(
-      ({ value, outlineArea }) => Math.abs((value * (squareMetersOf(unit) ?? 0)) / outlineArea - 1) < 0.1,
+      ({ value, outlineArea }) => Math.abs((value * squareMetersPerUnit[unit]) / outlineArea - 1) < 0.1,
     ).length *
       2 >
     samplesWithOutline.length;

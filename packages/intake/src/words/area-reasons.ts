@@ -10,6 +10,7 @@ export const areaReasons = {
   "area-mark": 'its area "{0}" is not a number with the decimal mark "{1}"; write the whole column alike',
   "area-parts": "its area seems to have several parts",
   "area-part": '"{0}" is not a part of an area in {1}; correct the cell',
-  "its-area": "the area of parcel {0} in m²",
+  "areas-differ": 'its area {0} does not match "{1}"; correct it, or empty one of the two cells',
+  "its-area": "the area of parcel {0}",
   "unit-fits": "{0} is read in {1}, which fits the outlines.",
 };

@@ -70,7 +70,7 @@ export function paperFactsOf(record: RegisterRecord, profile: Profile, issuedAt:
     entries: sectionOf(
       sortByRank(entries).map(({ kind, name, amount, currency }) => rowOf(kind, name, amount, currency)),
     ),
-    parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area))),
+    parcels: sectionOf(parcels.map((parcel) => rowOf(parcel.number, parcel.area, parcel.statedArea))),
     fields: sectionOf(sortPrintedFields(record, profile).map(({ name, value }) => rowOf(name, value))),
   };
 }

@@ -8,7 +8,7 @@ import type {
   StepChange,
 } from "@attestry/core/client";
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/area";
+import { formatAreaWithEstimate } from "@attestry/core/internal/area";
 import { formatDay, formatTime } from "@attestry/core/internal/format";
 import { readOutline } from "@attestry/core/internal/outline";
 import {
@@ -198,8 +198,8 @@ function recordSections(options: ExtractOptions, text: ExtractFormatters): Paper
   const fields = sortPrintedFields(record, profile).map(({ name, value }) =>
     toLabeledRow(labelFor("fields", name), value === undefined ? messages.fields.withheld : formatValue(name, value)),
   );
-  const parcels = record.parcels.map(({ number, area }) =>
-    toLabeledRow(number, area === undefined ? number : formatExactArea(area, language)),
+  const parcels = record.parcels.map((parcel) =>
+    toLabeledRow(parcel.number, formatAreaWithEstimate(parcel, language) ?? parcel.number),
   );
   const listedParts = Object.keys(profile.parts);
   // Whoever reads of holders must be told that nothing burdens them.

@@ -1,7 +1,7 @@
 /** Imports the right table over a mistaken one: corrects the imported records that differ, and imports the other rows. */
 
 import type { ImportAnswer, OldRecord } from "@attestry/core/client";
-import { correctionNameOf } from "@attestry/core/internal/register";
+import { correctionNameOf, haveSameLand } from "@attestry/core/internal/register";
 import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { readComparisons } from "../applications/compare-dates.ts";
 import type { ProtectedNames } from "../counter/protected-names.ts";
@@ -65,7 +65,10 @@ function toMember(tableRow: OldRecord, application: number): SetMember {
     async findWanted(context, mistaken, draft) {
       const row = await checkRow(context, mistaken, tableRow);
       const restored = await withoutCancellation(context, mistaken);
-      const parts = await findDifferences(context, restored, row);
+      const parts = new Set(await findDifferences(context, restored, row));
+      // A more exact figure for the same area must not keep a title from being restored.
+      if (restored !== mistaken && haveSameLand(restored.record, { parcels: row.parcels ?? [] }))
+        parts.delete(":parcels");
       if (restored !== mistaken && parts.has(":parcels")) checkMayRestoreWithParcels(restored);
       return correctToRow(context, restored, row, parts, draft);
     },

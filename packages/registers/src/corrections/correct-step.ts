@@ -2,6 +2,7 @@
 
 import { tidyText } from "@attestry/core";
 import type { MistakeCorrection } from "@attestry/core/client";
+import { withSquareMeters } from "@attestry/core/internal/area";
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { correctionReasonField, equalsOne, isShare, removedValue, sumShares } from "@attestry/core/internal/register";
 import {
@@ -157,7 +158,7 @@ function correctParcels(mistaken: MistakenStep, { parcels }: MistakeCorrection):
   if (parcels === undefined) return record.parcels;
   if (step !== history[0])
     throw correctionError("value", "This entry did not name the parcels. Choose the record's first entry.");
-  return parcels;
+  return parcels.map(withSquareMeters);
 }
 
 function correctEntries(

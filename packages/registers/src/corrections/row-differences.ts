@@ -2,6 +2,8 @@
 
 import { tidyText } from "@attestry/core";
 import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import { describeArea } from "@attestry/core/internal/area";
+import { haveSameLand } from "@attestry/core/internal/register";
 import { type Change, isNameField, nameFieldOf, type RecordState, type Rules } from "@attestry/core/register";
 import { parseEndTime, toTableRecord } from "../import/table-record.ts";
 import { findCancellations, type MistakenStep } from "../model/corrected-history.ts";
@@ -28,6 +30,7 @@ export async function findDifferences(context: ReadContext, mistaken: MistakenSt
 
   const imported = await replayUntil(context, record, (_, next) => next === laterSteps[0]?.number);
   const mistakes = imported === undefined ? differences : await compare(context, imported, row);
+  if (imported && haveSameLand(imported, { parcels: row.parcels ?? [] })) mistakes.delete(":parcels");
 
   for (const part of differences) {
     const laterStep = laterSteps.find((step) => touches(rules, step, part, row));
@@ -106,7 +109,7 @@ function partsOf(context: ReadContext, rules: Rules, record: OldRecord): Map<str
       .filter(([, value]) => value !== ""),
     [":state", state],
     [":holders", toText(holdings)],
-    [":parcels", toText(parcels.map(({ number, area }) => `${area} ${number}`))],
+    [":parcels", toText(parcels.map((parcel) => `${describeArea(parcel)}: ${parcel.number}`))],
     [":entries", toText(standingEntries.map(describe)) + charges.map(describe).join()],
     [":refers", toText(refers)],
   ]);

@@ -79,8 +79,12 @@ export function isSameRecord(imported: OldRecord, stored: OldRecord, timeZone = 
   const entriesOf = ({ entries = [] }: OldRecord, zone: string): string[] =>
     entries.map((entry) => formatEntry(entry, zone));
   const parcelNumbersOf = ({ parcels = [] }: OldRecord): string[] => parcels.map(({ number }) => number);
-  const hasArea = ({ number, area }: Parcel): boolean =>
-    area === undefined || stored.parcels?.find((parcel) => parcel.number === number)?.area === area;
+  const hasArea = ({ number, area, statedArea }: Parcel): boolean => {
+    const own = stored.parcels?.find((parcel) => parcel.number === number);
+    // Whole square meters match every figure that rounds to them.
+    const isSameFigure = !statedArea || !own?.statedArea || statedArea === own.statedArea;
+    return area === undefined || (own?.area === area && isSameFigure);
+  };
   const keysOf = ({ holders, entries = [] }: OldRecord): Set<string> =>
     new Set([...holders, ...entries].flatMap(({ key }) => key ?? []));
   return (

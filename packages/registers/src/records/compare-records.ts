@@ -52,7 +52,7 @@ const storedRecordSchema = v.looseObject({
       digest: optionalText,
     }),
   ),
-  parcels: v.array(v.object({ number: v.string(), area: optionalNumber })),
+  parcels: v.array(v.object({ number: v.string(), area: optionalNumber, statedArea: optionalText })),
   fields: v.array(v.object({ name: v.string(), digest: v.string() })),
   links: v.array(v.object({ kind: v.string(), record: optionalText, digest: optionalText })),
 });
@@ -84,9 +84,10 @@ function listValues(record: UnprovedRecord): Map<string, RecordValue> {
     add(id, { ...entry, field: "rank" }, rank);
     add(id, { ...entry, field: "until" }, until === undefined ? undefined : (new Date(until * 1000).toJSON() ?? until));
   }
-  for (const [index, { number, area }] of record.parcels.entries()) {
+  for (const [index, { number, area, statedArea }] of record.parcels.entries()) {
     add(String(index), { part: "parcels", field: "parcels" }, number);
-    add(String(index), { part: "parcels", field: "area", about: number }, area);
+    const areas = [statedArea, area === undefined ? undefined : `${area} m²`].filter((text) => text !== undefined);
+    add(String(index), { part: "parcels", field: "area", about: number }, areas.join(", ") || undefined);
   }
   for (const { name, digest } of record.fields)
     if (isNameField(name)) add(name, { part: "fields", field: "name", hashOf: "name" }, digest);

@@ -1,6 +1,7 @@
 /** Describes what one step of a record's history changed, as far as that is granted. It decrypts nothing. */
 
 import type { StepChange } from "@attestry/core/client";
+import { describeArea } from "@attestry/core/internal/area";
 import { counterDataFields, haveSameParcels, isHidingStep } from "@attestry/core/internal/register";
 import {
   type Change,
@@ -102,7 +103,7 @@ function describeParcels({ record, grants }: StepFacts, operation: Change): Part
   const isUnchanged = operation.verb === "open" && haveSameParcels({ parcels }, record);
   if (parcels.length === 0 || isUnchanged || !isGranted(grants, "parcels")) return [];
 
-  const text = parcels.map(({ number, area }) => (area === undefined ? number : `${number}, ${area} m²`)).join("; ");
+  const text = parcels.map((parcel) => [parcel.number, describeArea(parcel)].filter(Boolean).join(", ")).join("; ");
   return [{ verb: "set", role: "parcels", text }];
 }
 

@@ -3,6 +3,7 @@
  * refuse an application, by signing the refusal.
  */
 import { AttestryError } from "@attestry/core";
+import { withSquareMeters } from "@attestry/core/internal/area";
 import { can, principalOf } from "@attestry/notary/internal/access";
 import { optionalTokenSecurity } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
@@ -37,9 +38,10 @@ export function addRegistrarRoutes(app: FastifyInstance, registers: Registers, {
     },
     async handler(request) {
       const { register } = request.params;
-      const { source, correct } = request.body;
+      const { records, source, correct } = request.body;
       const options = {
         ...request.body,
+        records: records.map((row) => (row.parcels ? { ...row, parcels: row.parcels.map(withSquareMeters) } : row)),
         onBeforeCommit: (count: number) =>
           createActionLogger(access, request, "records-imported", {
             register,

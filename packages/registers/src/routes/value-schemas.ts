@@ -1,5 +1,6 @@
 /** Shared value schemas and route parameters of the register API. */
 
+import { statedAreaPattern } from "@attestry/core/internal/area";
 import { defineResource, oneOf } from "@attestry/platform/internal/http";
 import { columnWidths } from "@attestry/platform/internal/sql";
 import { type Static, type TBoolean, type TOptional, type TString, Type } from "typebox";
@@ -35,8 +36,17 @@ export const timeSchema = Type.String({ description: "ISO 8601" });
 export const fieldValueSchema = Type.String({ minLength: 1, maxLength: 65_536 });
 export const parcelSchema = defineResource(
   "RegisterParcel",
-  "A parcel, with its area in square metres",
-  { number: recordNumberSchema, area: Type.Optional(uintSchema) },
+  "A parcel, with its `area` in whole square meters",
+  {
+    number: recordNumberSchema,
+    area: Type.Optional(uintSchema),
+    statedArea: Type.Optional(
+      Type.String({
+        pattern: statedAreaPattern.source,
+        description: "The area as it was given, such as `5000 sq ft`. It must round to `area`, which you may leave out",
+      }),
+    ),
+  },
   strict,
 );
 

@@ -1,5 +1,7 @@
 /** A record's claims, which can be disclosed separately. */
 import { writeMoney } from "../money.ts";
+import type { Parcel } from "../record-state.ts";
+import { describeArea } from "../stated-area.ts";
 import { isMarkKind, removedValue } from "../vital-records.ts";
 import type { CredentialClaim } from "./record-credential.ts";
 
@@ -7,7 +9,7 @@ import type { CredentialClaim } from "./record-credential.ts";
 export interface NamedRecord {
   readonly state: string;
   readonly holders: readonly { readonly name?: string; readonly share: string }[];
-  readonly parcels: readonly { readonly number: string; readonly area?: number | undefined }[];
+  readonly parcels: readonly Parcel[];
   readonly entries: readonly {
     readonly id: string;
     readonly kind: string;
@@ -30,10 +32,7 @@ export function claimsOf(record: NamedRecord, cutoffDates: readonly string[] = [
     ...holders.flatMap(({ name, share }): CredentialClaim[] =>
       name === undefined ? [] : [{ name: `holder ${name}`, value: share }],
     ),
-    ...parcels.map(({ number, area }) => ({
-      name: `parcel ${number}`,
-      value: area === undefined ? true : `${area} m²`,
-    })),
+    ...parcels.map((parcel) => ({ name: `parcel ${parcel.number}`, value: describeArea(parcel) ?? true })),
     ...entries.flatMap(({ id, kind, name, amount, currency }): CredentialClaim[] => [
       isMarkKind(kind) ? { name: kind, value: true } : { name: `${kind} ${id}`, value: name ?? true },
       ...(amount === undefined

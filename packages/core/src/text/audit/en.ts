@@ -172,7 +172,7 @@ export const englishFields = {
   rank: "Priority",
   until: "Expires",
   parcels: "Parcel",
-  area: "Area in square meters",
+  area: "Area",
   fields: "Field",
   name: "A party’s name",
   links: "Related record",

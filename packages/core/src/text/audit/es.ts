@@ -179,7 +179,7 @@ export const spanishWords: AuditWords = {
     rank: "Prioridad",
     until: "Vence",
     parcels: "Parcela",
-    area: "Superficie en metros cuadrados",
+    area: "Superficie",
     fields: "Campo",
     name: "Nombre de una parte",
     links: "Inscripción relacionada",

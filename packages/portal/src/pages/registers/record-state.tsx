@@ -1,7 +1,7 @@
 /** A record at one moment: its holders, charges and other entries. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/area";
+import { formatAreaWithEstimate } from "@attestry/core/internal/area";
 import { localeOf } from "@attestry/core/internal/format";
 import { priorityOf } from "@attestry/core/internal/register";
 import {
@@ -96,10 +96,10 @@ export function EntryList({
   );
 }
 
-/** "02-022-003, 0.46 acres (1,847 m²)" */
+/** "02-022-003, 0.46 acres" */
 export function formatParcels(parcels: readonly Parcel[], language: string): string {
-  const formatParcel = ({ number, area }: Parcel): string =>
-    area === undefined ? number : `${number}, ${formatExactArea(area, language)}`;
+  const formatParcel = (parcel: Parcel): string =>
+    [parcel.number, formatAreaWithEstimate(parcel, language)].filter(Boolean).join(", ");
   return parcels.map(formatParcel).join("; ");
 }
 

@@ -10,6 +10,7 @@ export const areaReasons = {
   "area-mark": "su superficie “{0}” no es un número con el separador decimal “{1}”; escriba toda la columna igual",
   "area-parts": "su superficie parece tener varias partes",
   "area-part": "“{0}” no es una parte de una superficie en {1}; corrija la celda",
-  "its-area": "la superficie de la parcela {0} en m²",
+  "areas-differ": "su superficie {0} no corresponde a “{1}”; corríjala, o vacíe una de las dos celdas",
+  "its-area": "la superficie de la parcela {0}",
   "unit-fits": "{0} se lee en {1}, lo que concuerda con los contornos.",
 };

@@ -223,4 +223,6 @@ export const registerMigrations: readonly Migration[] = [
   { up: addSentAlerts, isOptionalForReaders: true },
   { up: ({ addColumn }) => addColumn("applications", "notes", "long", ""), isOptionalForReaders: true },
   { up: ({ createIndex }) => createIndex("news", ["register", "id"]), isOptionalForReaders: true },
+  // Stops the versions that cannot read a step with a stated area.
+  { up: async () => {}, isOptionalForReaders: true },
 ];

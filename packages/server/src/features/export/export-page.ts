@@ -7,7 +7,7 @@ const columnsByTable = {
   records: "register,record,version,state,closed,file,public",
   holders: "register,record,party,name,share,joint,public",
   entries: "register,record,entry,kind,party,name,text,rank,amount,currency,until,order,public",
-  parcels: "register,record,parcel,area,public",
+  parcels: "register,record,parcel,area,stated_area,public",
   fields: "register,record,field,value,public",
   links: "register,record,kind,linked_record,indexed_in_error,public",
   versions:

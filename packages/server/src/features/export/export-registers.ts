@@ -135,7 +135,7 @@ function listRows(record: RegisterRecord, { wrongLinks }: ArchivedRecord): (read
     ),
     ...inTable(
       "parcels",
-      parcels.map(({ number, area }) => [number, area]),
+      parcels.map(({ number, area, statedArea }) => [number, area, statedArea]),
     ),
     ...inTable(
       "fields",

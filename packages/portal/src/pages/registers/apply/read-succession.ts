@@ -2,7 +2,7 @@
 
 import { tidyText } from "@attestry/core";
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
-import { parseArea } from "@attestry/core/internal/area";
+import { type ParcelArea, parseTypedArea } from "@attestry/core/internal/area";
 import {
   buildSuccession,
   type Field,
@@ -35,16 +35,12 @@ export function initialSuccessorsOf({ succession }: StepForm, record: RegisterRe
 }
 
 export function toParcelInputs({ parcels }: RegisterRecord): ParcelInput[] {
-  return parcels.map(({ number, area }) => ({ number, area: area === undefined ? "" : String(area) }));
+  return parcels.map(({ number, area, statedArea }) => ({ number, area: statedArea ?? String(area ?? "") }));
 }
 
-/** Whole square meters, which is the unit of a bare number; "" for none. Undefined if invalid. */
-export function readArea(text: string): number | "" | undefined {
-  const trimmed = text.replace(/\s*(m²|m2)\s*$/i, "").trim();
-  if (trimmed === "") return "";
-  return /^(\d{1,12}|\d{1,3}([.,'’\s]\d{3}){1,3})$/.test(trimmed)
-    ? Number(trimmed.replaceAll(/\D/g, ""))
-    : parseArea(text);
+/** Undefined if invalid. */
+export function readArea(text: string): ParcelArea | undefined {
+  return text.trim() === "" ? {} : parseTypedArea(text);
 }
 
 /** An area without a parcel number is an error, since `readParcels` would drop it silently. */
@@ -53,10 +49,9 @@ export function lacksParcelNumber({ number, area }: ParcelInput): boolean {
 }
 
 export function readParcels(inputs: readonly ParcelInput[]): Parcel[] {
-  return inputs.flatMap(({ number, area }) => {
-    const size = readArea(area);
-    return number.trim() === "" ? [] : [{ number: tidyText(number), ...(typeof size === "number" && { area: size }) }];
-  });
+  return inputs.flatMap(({ number, area }) =>
+    number.trim() === "" ? [] : { number: tidyText(number), ...readArea(area) },
+  );
 }
 
 /** All entries of the closing records: charges in order of priority, then the rest. */

@@ -2,7 +2,14 @@
 
 import { decodeLossyText, isAttestryError } from "@attestry/core";
 import type { RegisterRecord } from "@attestry/core/client";
-import { formatNumber } from "@attestry/core/internal/format";
+import {
+  formatParcelArea,
+  type ParcelArea,
+  splitStatedArea,
+  squareMetersOf,
+  squareMetersPerUnit,
+} from "@attestry/core/internal/area";
+import { isSameArea } from "@attestry/core/internal/register";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
@@ -137,15 +144,15 @@ function AreaAllocation({ words, record, draft }: PartWithPeopleProps): VNode | 
     ({ parcels }) => parcels,
   );
   if (currentParcels.length === 0 || currentParcels.some(({ area }) => area === undefined)) return null;
-  const total = (parcels: readonly { readonly area?: number | undefined }[]): number =>
-    parcels.reduce((sum, { area = 0 }) => sum + area, 0);
-  const allocatedArea = total(draft.successors.flatMap(({ parcels }) => readParcels(parcels)));
+  const newParcels = draft.successors.flatMap(({ parcels }) => readParcels(parcels));
+  const [, unit = "m2"] = splitStatedArea(currentParcels[0]?.statedArea ?? "") ?? [];
+  const formatTotal = (parcels: readonly ParcelArea[]): string => {
+    const total = parcels.reduce((sum, parcel) => sum + (squareMetersOf(parcel) || 0), 0) / squareMetersPerUnit[unit];
+    return formatParcelArea({ statedArea: `${Number(total.toFixed(4))} ${unit}` }, language) ?? "";
+  };
   return (
-    <p role="status" class={allocatedArea === total(currentParcels) ? "mark mark--good" : "mark"}>
-      {words.apply.succession.areas(
-        formatNumber(allocatedArea, language),
-        formatNumber(total(currentParcels), language),
-      )}
+    <p role="status" class={isSameArea(currentParcels, newParcels) ? "mark mark--good" : "mark"}>
+      {words.apply.succession.areas(formatTotal(newParcels), formatTotal(currentParcels))}
     </p>
   );
 }

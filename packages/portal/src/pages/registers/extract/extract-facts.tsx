@@ -1,7 +1,7 @@
 /** The facts in an extract's QR code, for comparison with the paper. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/area";
+import { formatAreaWithEstimate } from "@attestry/core/internal/area";
 import { localeOf } from "@attestry/core/internal/format";
 import { deceasedKind } from "@attestry/core/internal/register";
 import type { PaperFacts, PaperRow, PaperSection } from "@attestry/core/register";
@@ -86,7 +86,10 @@ export function ExtractFacts({ words, facts, isUnderReview }: ExtractFactsProps)
         words={labels}
         heading={labels.parcels}
         section={parcels}
-        formatRow={([number = "", area]) => [number, area ? formatExactArea(Number(area), language) : ""]}
+        formatRow={([number = "", area, statedArea]) => [
+          number,
+          (area && formatAreaWithEstimate({ area: Number(area), statedArea }, language)) ?? "",
+        ]}
       />
       {isTitle && particulars}
       {isShortened && <p>{labels.shortened}</p>}

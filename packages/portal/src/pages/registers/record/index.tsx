@@ -1,7 +1,7 @@
 /** The page of one record: its current state, pending applications, and history. */
 
 import { type RegisterRecord, recordStateOf } from "@attestry/core/client";
-import { formatExactArea } from "@attestry/core/internal/area";
+import { formatAreaWithEstimate } from "@attestry/core/internal/area";
 import { freezesLinks } from "@attestry/core/internal/draft";
 import { expungementKind, isExpunged, ordinaryStepsOf, removedState, sealKind } from "@attestry/core/internal/register";
 import { isPublicRegister, type Rules } from "@attestry/core/register";
@@ -299,10 +299,10 @@ function Particulars({
   return (
     <LabeledRows
       rows={[
-        ...parcels.map(({ number, area }) => ({
+        ...parcels.map((parcel) => ({
           label: labels.parcel,
-          value: number,
-          note: area === undefined ? undefined : formatExactArea(area, language),
+          value: parcel.number,
+          note: formatAreaWithEstimate(parcel, language),
         })),
         ...listedFields.map(({ name, value }) => ({
           label: formatTerm(terms.fields, name),
