@@ -2,8 +2,11 @@
 import { formatDollars } from "../stage/tour-tools.ts";
 import type { Parcel } from "./county-survey.ts";
 
-export function formatDeed({ number, address, area }: Parcel, seller: string, buyer: string, price: number): string {
-  const squareFeet = Math.round(area / 0.3048 ** 2).toLocaleString("en-US");
+export const squareFeetOf = ({ area }: Parcel): number => Math.round(area / 0.3048 ** 2);
+
+export function formatDeed(parcel: Parcel, seller: string, buyer: string, price: number): string {
+  const { number, address } = parcel;
+  const squareFeet = squareFeetOf(parcel).toLocaleString("en-US");
   return `WARRANTY DEED
 Larkspur County (invented for a demo)
 

@@ -19,7 +19,7 @@ import {
   residentNameOf,
 } from "./county-people.ts";
 import { type Parcel, parcelAt, parcels, seededRandom, toCoordinates } from "./county-survey.ts";
-import { formatDeed } from "./deeds.ts";
+import { formatDeed, squareFeetOf } from "./deeds.ts";
 import { importOrThrow } from "./import-or-throw.ts";
 
 /** The parcel that Maria Alvarez bought; its deed is `files/deed.txt`. */
@@ -116,7 +116,7 @@ function toImportRecord({ parcel, owner }: Title, index: number, bank: Person): 
   return {
     number,
     holders: [{ name: owner.name, key: owner.party, share: [1, 1] }],
-    parcels: [{ number: `P-${number}`, area }],
+    parcels: [{ number: `P-${number}`, area, statedArea: `${squareFeetOf(parcel)} sq ft` }],
     entries: [...(roll > 0.8 ? [mortgage] : []), ...(roll > 0.95 ? [lien] : [])],
     fields: {
       place: address,

@@ -45,9 +45,9 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
     .nth(1)
     .setInputFiles(join(import.meta.dirname, "../../../intake/samples/shapefile.zip"));
   await press(page, importing.answerTexts["no-state"]([]));
-  await sees(page, "4711, 1.23 acres (4,994 m²)");
+  await sees(page, "4711, 4,994 m²");
   await page.getByLabel(importing.parts.parcel, { exact: true }).selectOption("APN");
-  await sees(page, "02-022-001, 1.23 acres (4,994 m²)");
+  await sees(page, "02-022-001, 4,994 m²");
   await page.getByLabel(importing.parts.address, { exact: true }).selectOption("ADDRESS");
   await page
     .locator("dt", { hasText: /^Address$/ })

@@ -105,6 +105,54 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
     await checkExtract("2");
   });
 
+  await t.test("a rounded area gets its exact figure, for which nobody's consent is needed", async () => {
+    const exact = { number: "P5", area: 465, statedArea: "5000 sq ft" };
+    const holders = [{ name: "A. Moreau", key: owner.party, share: [1, 1] as const }];
+    const importAgain = (parcel: Parcel) =>
+      admin.importRecords("land", { records: [{ number: "5", holders, parcels: [parcel] }] });
+    await importTitle("5", { number: "P5", area: 465 }, owner.party);
+    assert.equal((await importAgain(exact)).unchanged, 1);
+
+    await assert.rejects(correct("5", { parcels: [{ ...exact, area: 466 }] }), { message: /does not match/ });
+    assertRegistered(await correct("5", { parcels: [{ number: "P5", statedArea: "5000 sq ft" }] }));
+
+    const record = await admin.record("land", "5");
+    assert.deepEqual(record.parcels, [exact]);
+    assert.deepEqual(
+      record.steps.map(({ changes }) => changes?.find(({ role }) => role === "parcels")?.text),
+      ["P5, 465 m²", "P5, 5000 sq ft"],
+    );
+    assert.equal((await importAgain({ number: "P5", area: 465 })).unchanged, 1);
+    assert.equal((await importAgain({ ...exact, statedArea: "5001 sq ft" })).refused.length, 1);
+    await checkExtract("5");
+  });
+
+  await t.test("an import derives the square meters, and a division adds up the exact figures", async () => {
+    const row = (number: string, parcel: Omit<Parcel, "number">) => ({
+      number,
+      holders: [{ name: "A. Moreau", key: owner.party, share: [1, 1] as const }],
+      parcels: [{ number: `P${number}`, ...parcel }],
+    });
+    const records = [row("6", { statedArea: "15000 sq ft" }), row("61", { area: 1, statedArea: "2 ha" })];
+    const { refused } = await admin.importRecords("land", { records });
+    assert.deepEqual(
+      refused.map(({ number }) => number),
+      ["61"],
+    );
+
+    // 1,394 m² become six times 232, which is 1,392.
+    const opens = [..."abcdef"].map(
+      (letter): Change => ({
+        verb: "open",
+        record: `6${letter}`,
+        holders: [{ party: owner.party, share: [1, 1] }],
+        parcels: [{ number: `P6${letter}`, area: 232, statedArea: "2500 sq ft" }],
+      }),
+    );
+    const change: Change[] = [{ verb: "close" }, ...opens];
+    assertRegistered(await settle(await apply({ about: ["land", "6", "split"], change }, owner, surveyor, officer)));
+  });
+
   await t.test("a split depends on the parcels, and can be undone and made again", async () => {
     async function split(...numbers: string[]): Promise<ApplicationState> {
       const holders = [{ party: owner.party, share: [1, 1] as const }];

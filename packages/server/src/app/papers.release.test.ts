@@ -163,9 +163,9 @@ test("papers", { skip: noScanner || noTagReader }, async (t) => {
     assert.doesNotMatch(textOf(await clerk.paper(number, "receipt")), /FINCH/);
   });
 
-  await t.test("a parcel is drawn, and its area is in acres", async () => {
+  await t.test("a parcel is drawn, and its area is estimated in acres", async () => {
     const { pdf } = await county.admin.extract("land", "1089");
-    assert.match(pagesOf(pdf)[0] ?? "", /0\.27 acres \(1,081 m²\) 50 ft North is up/);
+    assert.match(pagesOf(pdf)[0] ?? "", /1,081 m² \(about 0\.27 acres\) 50 ft North is up/);
     assert.match(Buffer.from(pdf).toString("latin1"), /\/Alt \(The boundary: about 130 ft from west to east/);
   });
 

@@ -93,7 +93,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.locator("#part-1").fill("KT2");
   await phone.locator("#part-1-parcel-0").fill("P1b");
   await phone.locator("#part-1-area-0").fill("260 m²");
-  await phone.getByText("660 of 660 m² are in the new records").waitFor();
+  await phone.getByText("660 m² of 660 m² are in the new records").waitFor();
   await phone.locator("#part-1-held").selectOption("others");
   await fill(phone, "part-1-holder-0-code", buyer.party);
   await phone.locator("#part-1-holder-0-name").fill("Ben Diaz");
@@ -126,7 +126,7 @@ test("an owner splits a title and merges it with another, and each record links 
   await phone.getByText("There is no record with this number, or it is not public.").waitFor();
   await phone.getByLabel("Number", { exact: true }).fill("KT2");
   await phone.getByLabel("Number", { exact: true }).press("Enter");
-  await phone.getByText("1,600 of 1,600 m² are in the new records").waitFor();
+  await phone.getByText("1,600 m² of 1,600 m² are in the new records").waitFor();
   await phone.locator("#part-0").fill("KT3");
   const isHeldBack = await phone
     .locator("input[type=file]")

@@ -53,6 +53,10 @@ test("an added parcel needs a number, while emptying a present parcel's number r
   const readWith = (...parcels: (typeof present)[]) => readCorrectionDraft(withParcel, { ...initial, parcels });
   assert.deepEqual([...readWith(present, { number: " ", area: "90" }).invalidIds], ["parcels"]);
 
+  assert.deepEqual([...readWith({ ...present, area: "0.5" }).invalidIds], ["parcels"]);
+  assert.deepEqual(readWith({ ...present, area: "4,306 sq ft" }).values.parcels, [
+    { number: "P1", area: 400, statedArea: "4306 sq ft" },
+  ]);
   const { values, invalidIds } = readWith({ ...present, number: "" }, { number: "P2", area: "90" });
   assert.deepEqual([values.parcels, invalidIds.size], [[{ number: "P2", area: 90 }], 0]);
 });
