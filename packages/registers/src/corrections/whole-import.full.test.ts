@@ -252,7 +252,7 @@ test("a whole import", { skip: noPdfText }, async (t) => {
 
     const answer = await correctFile("land", [...rows, title("G3")]);
     assert.deepEqual(faultsOf(answer), ["G3 canceled"]);
-    await approveSet("land", answer.corrections?.set);
+    await approveSet("land", answer.corrections?.set, [clerk, officer, senior]); // only one title gets another owner
     await assertAsImported("land", rows);
     assert.deepEqual(await Promise.all(["G1", "G2", "G3"].map(isCanceled)), [false, false, true]);
 

@@ -202,6 +202,7 @@ const noNames: RecordNames = { nameOf: () => undefined, readValue: () => undefin
 export async function decryptNames(
   secrets: Secrets,
   records: readonly RecordState[],
+  application?: Parameters<Secrets["decryptAll"]>[1],
 ): Promise<(record: RecordState) => RecordNames> {
   const hashes = records.flatMap(({ holders, entries, fields, links }) => [
     ...holders.map(({ party }) => party),
@@ -210,7 +211,7 @@ export async function decryptNames(
   ]);
   const findOpening = await secrets.decryptAll(
     hashes.filter((hash) => hash !== undefined),
-    undefined,
+    application,
     records,
   );
   const readValue: ReadValue = (digest) => (digest === undefined ? undefined : findOpening(digest)?.value);

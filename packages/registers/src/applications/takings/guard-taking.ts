@@ -20,7 +20,7 @@ import {
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { findDispossessed } from "./lost-rights.ts";
 import { findNoticeEnd, findSettledRules, listOutsideSigners, noticeDays } from "./settled-rules.ts";
-import { redoesWholeImport } from "./whole-import.ts";
+import { redoesWholeImport, reusesCanceledTitle } from "./whole-import.ts";
 
 /** A step that takes a right from somebody who is not asked. */
 export interface Taking {
@@ -39,20 +39,23 @@ export const takingObjectionMessage =
 /** Undefined if the step is impossible, or if everybody who loses by it has approved it or must still do so. */
 export async function findTaking(context: ReadContext, input: DecisionInput): Promise<Taking | undefined> {
   const { rules, record, step, approvals } = input;
-  const prediction = record === undefined || rules.held.length === 0 ? undefined : preview(input);
+  if (rules.held.length === 0) return undefined;
+
+  const reusesTitle = await reusesCanceledTitle(context, input);
+  const prediction = record === undefined && !reusesTitle ? undefined : preview(input);
   if (prediction?.decision !== "possible") return undefined;
 
   const applied = evaluateStep(input);
   const settledRules = await findSettledRules(context, rules, step);
   const askedParties = new Set([...approvals, ...prediction.missing.flatMap(({ party }) => party ?? [])]);
-  if (findDispossessed(applied, settledRules).isSubsetOf(askedParties)) return undefined;
-  if (await followsFeed(context, settledRules, step)) return undefined;
+  const isAgreed = findDispossessed(applied, settledRules).isSubsetOf(askedParties);
+  if (!reusesTitle && (isAgreed || (await followsFeed(context, settledRules, step)))) return undefined;
 
   const outsiders = listOutsideSigners(rules, settledRules);
   const signers = [...approvals, ...(applied.courtOrder?.approvals ?? [])];
   const hasSigned = (holders: readonly RegisterParty[] = []): boolean => holders.some((one) => signers.includes(one));
   return {
-    hasDocument: restsOnDocument(step) || hasSigned(outsiders.get("court")),
+    hasDocument: isAgreed || restsOnDocument(step) || hasSigned(outsiders.get("court")),
     isConfirmed: outsiders.values().some(hasSigned),
     confirmers: [...outsiders.keys()].map((office) => ({ as: office === "court" ? "order" : office })),
     noticeEnd: findNoticeEnd(context, rules, step),
@@ -107,13 +110,16 @@ export async function guardTaking(context: ReadContext, input: DecisionInput, de
   return { decision: "wait", reason: "NOTICE", message: describeNotice(taking, input), missing: confirmers, until };
 }
 
-function describeNotice({ confirmers }: Taking, { step }: DecisionInput): string {
+function describeNotice({ confirmers }: Taking, { step, record }: DecisionInput): string {
+  if (record === undefined)
+    return `This land is in a title that was canceled with its import. Import the table as a correction, with the same title numbers, or wait until the cancellation is ${noticeDays} working days old.`;
+
   const offices = confirmers.map(({ as }) => (as === "order" ? "court" : as)).join(" or ");
   const isInSet = parseStepMeaning(step).mistake?.set !== undefined;
   return [
     `This change takes a right from a holder who has not signed, so anybody may object for ${noticeDays} working days.`,
     offices && `It is registered earlier if a ${offices} approves it.`,
-    isInSet && "An import that nobody has relied on is corrected as soon as all of its titles are approved.",
+    isInSet && "An unused import does not wait once all of its titles are approved, unless the set picks out a few.",
   ]
     .filter(Boolean)
     .join(" ");

@@ -7,12 +7,14 @@ import { needsOfficers } from "@attestry/core/internal/proposal";
 import {
   deadline,
   isPublicRegister,
+  partyOf,
   type RegisterParty,
   type Rules,
   recordsOf,
   representingOffices,
   type Step,
 } from "@attestry/core/register";
+import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 
 /** Working days for which a change that takes a right, or a new version of the rules, is public before it counts. */
@@ -64,4 +66,9 @@ export function listOutsideSigners(rules: Rules, settledRules: Rules): Map<strin
     return [office, holders.filter((party) => !insiders.includes(party))];
   });
   return new Map(offices.filter(([, holders]) => holders.length > 0));
+}
+
+export async function wasConfirmed(context: ReadContext, rules: Rules, step: HistoryStep): Promise<boolean> {
+  const outsiders = [...listOutsideSigners(rules, await findSettledRules(context, rules, step.parsedStep)).values()];
+  return step.registeredStep.approvals.some(({ key }) => outsiders.flat().includes(partyOf(key)));
 }

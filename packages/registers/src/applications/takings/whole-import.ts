@@ -4,16 +4,36 @@
  * period after the import is over.
  */
 
-import { parseStepMeaning } from "@attestry/core/internal/register";
+import { parseStepMeaning, previewOutcome, withoutInterestedOfficials } from "@attestry/core/internal/register";
 import { extractKind } from "@attestry/core/map";
-import { deadline, type Hash, type Rules, recordSubject, type Step } from "@attestry/core/register";
+import {
+  type DecisionInput,
+  deadline,
+  decide,
+  type Hash,
+  type RecordState,
+  type Rules,
+  recordSubject,
+  type Step,
+} from "@attestry/core/register";
+import { toTableRecord } from "../../import/table-record.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
+import { replayUntil } from "../../records/audience/records-before-step.ts";
+import { decryptNames } from "../../records/describe-record.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import type { RuleBook } from "../../store/state/rule-book.ts";
 import { signersOf } from "../approvals.ts";
-import { noticeDays } from "./settled-rules.ts";
+import { lacksSecondOfficial } from "../correction-safeguards.ts";
+import { changesTitlesAlike, compareRights, type RightChanges } from "./changed-rights.ts";
+import { noticeDays, wasConfirmed } from "./settled-rules.ts";
+
+interface ImportedTitle {
+  readonly record: RecordState;
+  readonly history: readonly HistoryStep[];
+  readonly waiting: readonly RegisterApplication[];
+}
 
 /** The corrections of one imported table. */
 interface ImportSet {
@@ -25,7 +45,7 @@ interface ImportSet {
 }
 
 /** What the last check of a set found. It saves reading every title again for each approval. */
-type Progress = { readonly readyUpTo: string } | { readonly lastApplication: number };
+type Progress = { readonly readyUpTo: string } | { readonly lastApplication: number; readonly isWhole: boolean };
 
 const progressByRuleBook = new WeakMap<RuleBook, Map<string, Progress>>();
 
@@ -49,63 +69,124 @@ async function isWhole(context: ReadContext, set: ImportSet): Promise<boolean> {
   const { register, at } = set.step;
   const progressBySet = progressByRuleBook.getOrInsert(context.ruleBook, new Map());
   const key = `${register} ${set.number} ${set.source}`;
-  const progress = progressBySet.get(key);
-  if (progress && "lastApplication" in progress) return at.number <= progress.lastApplication;
-
-  // The titles that were ready before are checked again at the end, since their corrections may have been refused.
-  const resumedAt = progress?.readyUpTo ?? "";
-  const readyUpTo =
-    (await findLastReady(context, set, resumedAt)) ?? (resumedAt ? await findLastReady(context, set, "") : undefined);
+  const progress = progressBySet.get(key) ?? { readyUpTo: "" };
+  if ("isWhole" in progress && progress.isWhole) return at.number <= progress.lastApplication;
 
   const lastApplication = Math.max(at.number, await context.reader.lastApplicationNumber(register));
-  progressBySet.set(key, readyUpTo === undefined ? { lastApplication } : { readyUpTo });
-  return readyUpTo === undefined;
+  if ("isWhole" in progress && progress.lastApplication === lastApplication) return false;
+
+  // The titles that were ready before are checked again at the end, since their corrections may have been refused.
+  const resumedAt = "readyUpTo" in progress ? progress.readyUpTo : "";
+  const readyUpTo =
+    (await findLastReady(context, set, resumedAt)) ?? (resumedAt ? await findLastReady(context, set, "") : undefined);
+  const isWhole = readyUpTo === undefined && (await treatsTitlesAlike(context, set));
+
+  progressBySet.set(key, readyUpTo === undefined ? { lastApplication, isWhole } : { readyUpTo });
+  return isWhole;
 }
 
-/** The number of the record before the first one that is not ready. Undefined if all records after `start` are ready. */
-async function findLastReady(context: ReadContext, set: ImportSet, start: string): Promise<string | undefined> {
-  const { register } = set.step;
-  let last = start;
-
-  for (let size = 2; ; size = Math.min(2 * size, maxPageSize)) {
-    const { records, damagedNumbers, nextCursor } = await context.reader.scanRecords(register, last, size);
-    if (damagedNumbers.length > 0) return last;
-    for (const { number } of records) {
-      if (!(await isReady(context, set, number))) return last;
-      last = number;
+/** The import's titles after the record `start`. Undefined stands for records that cannot be read. */
+async function* scanImport(
+  { reader }: ReadContext,
+  { step: { register }, source }: ImportSet,
+  start = "",
+): AsyncGenerator<ImportedTitle | undefined> {
+  for (let size = 2, cursor: string | undefined = start; cursor !== undefined; size = Math.min(2 * size, maxPageSize)) {
+    const page = await reader.scanRecords(register, cursor, size);
+    if (page.damagedNumbers.length > 0) yield undefined;
+    for (const record of page.records) {
+      const history = await reader.readSteps(register, record.number);
+      if (history[0]?.origin === "import" && history[0].sources[0] === source)
+        yield { record, history, waiting: await reader.listWaiting(register, [record.number]) };
     }
-    if (nextCursor === undefined) return (await context.reader.countMissingRecords(register)) > 0 ? last : undefined;
+    cursor = page.nextCursor;
   }
+  if ((await reader.countMissingRecords(register)) > 0) yield undefined;
 }
 
-/** Whether the record belongs to another import, or is not relied on and is canceled or has an approved correction in the set. */
-async function isReady(context: ReadContext, set: ImportSet, record: string): Promise<boolean> {
-  const { register } = set.step;
-  const history = await context.reader.readSteps(register, record);
-  const [first] = history;
-  if (first?.origin !== "import" || first.sources[0] !== set.source) return true;
-
-  const waiting = await context.reader.listWaiting(register, [record]);
-  if (await isReliedOn(context, history, waiting)) return false;
-
-  if (record === set.step.record || findRecordCancellation(history) !== undefined) return true;
-  return history.some(({ mistake }) => mistake?.set === set.number) || waiting.some((one) => isApproved(set, one));
+/** The number of the title before the first one that is not ready. Undefined if all titles after `start` are ready. */
+async function findLastReady(context: ReadContext, set: ImportSet, start: string): Promise<string | undefined> {
+  let last = start;
+  for await (const title of scanImport(context, set, start)) {
+    if (title === undefined || !isInSet(context, set, title) || (await isReliedOn(context, title))) return last;
+    last = title.record.number;
+  }
+  return undefined;
 }
 
-async function isReliedOn(
-  { issuer }: ReadContext,
-  [first, ...laterSteps]: readonly HistoryStep[],
-  waiting: readonly RegisterApplication[],
-): Promise<boolean> {
-  const steps = [...laterSteps, ...waiting.map(({ step }) => parseStepMeaning(step))];
-  if (first === undefined || steps.some(({ origin }) => origin !== "correction")) return true;
+/** Whether the title's correction in the set is registered or lacks only the notice period, or the title stays canceled. */
+function isInSet({ now }: ReadContext, set: ImportSet, { record, history, waiting }: ImportedTitle): boolean {
+  if (record.number === set.step.record || history.some(({ mistake }) => mistake?.set === set.number)) return true;
 
-  const { register, record } = first.parsedStep;
-  return (await issuer.notaryState.listEventIndexes(extractKind, recordSubject(register, record))).length > 0;
+  const member = findMember(set, waiting);
+  if (member === undefined) return findRecordCancellation(history) !== undefined;
+
+  const { step, approvals, code } = member;
+  const rules = withoutInterestedOfficials(set.rules, step, [record]);
+  const input = { rules, record, step, approvals: signersOf(approvals), now: now() };
+  return code !== "OBJECTION" && decide(input).decision === "register" && !lacksSecondOfficial(input);
 }
 
-function isApproved({ rules, number }: ImportSet, { step, approvals }: RegisterApplication): boolean {
-  const officials = Object.values(rules.officials).flat();
-  const approvers = signersOf(approvals).filter((party) => party !== step.applicant && officials.includes(party));
-  return parseStepMeaning(step).mistake?.set === number && approvers.length >= 2;
+const findMember = ({ number }: ImportSet, waiting: ImportedTitle["waiting"]): RegisterApplication | undefined =>
+  waiting.find(({ step }) => parseStepMeaning(step).mistake?.set === number);
+
+async function isReliedOn({ issuer }: ReadContext, { record, history, waiting }: ImportedTitle): Promise<boolean> {
+  const steps = [...history.slice(1), ...waiting.map(({ step }) => parseStepMeaning(step))];
+  if (steps.some(({ origin }) => origin !== "correction")) return true;
+
+  const subject = recordSubject(record.register, record.number);
+  return (await issuer.notaryState.listEventIndexes(extractKind, subject)).length > 0;
+}
+
+/** The result is compared with the import itself, so that no series of redos picks out one title. */
+async function treatsTitlesAlike(context: ReadContext, set: ImportSet): Promise<boolean> {
+  if (parseStepMeaning(set.step).mistake?.isCanceled) return true;
+
+  const titles: (RightChanges | undefined)[] = [];
+  for await (const title of scanImport(context, set)) {
+    if (title === undefined || (await hasConfirmedCorrection(context, set, title))) return false;
+
+    const { record, history, waiting } = title;
+    const member = findMember(set, waiting);
+    const cancellation = member ? undefined : findRecordCancellation(history);
+    if (cancellation === undefined) titles.push(await findNetChanges(context, set.rules, record, member));
+    // A title that was canceled by itself has had the ordinary safeguards.
+    else if (cancellation.mistake?.set !== undefined) titles.push(undefined);
+  }
+  return changesTitlesAlike(titles);
+}
+
+/** Going back to the import would undo what an outside signer has confirmed. */
+async function hasConfirmedCorrection(context: ReadContext, set: ImportSet, title: ImportedTitle): Promise<boolean> {
+  for (const step of title.history.filter(({ mistake }) => mistake?.isCanceled === false && mistake.set !== set.number))
+    if (await wasConfirmed(context, set.rules, step)) return true;
+  return false;
+}
+
+async function findNetChanges(
+  context: ReadContext,
+  rules: Rules,
+  record: RecordState,
+  member: RegisterApplication | undefined,
+): Promise<RightChanges> {
+  const imported = (await replayUntil(context, record, () => true)) ?? record;
+  const result = (member && previewOutcome(rules, member.step, [record], context.now())?.record) ?? record;
+  const namesOf = await decryptNames(await context.loadSecrets(), [imported, result], member);
+  return compareRights(toTableRecord(imported, namesOf(imported)), toTableRecord(result, namesOf(result)));
+}
+
+/**
+ * Whether the step restores, or gives land to another title from, a title that two officials alone have just canceled with
+ * its import. Otherwise they could cancel all titles, and bring back all but one.
+ */
+export async function reusesCanceledTitle(context: ReadContext, input: DecisionInput): Promise<boolean> {
+  const { rules, record, others = [], step } = input;
+  for (const title of [record ?? [], others].flat().filter(({ state }) => !rules.held.includes(state))) {
+    const cancellation = findRecordCancellation(await context.reader.readSteps(step.register, title.number));
+    if (cancellation?.mistake?.set === undefined) continue;
+
+    const isRecent = context.now() < deadline(cancellation.parsedStep.at.time, noticeDays, rules.holidays);
+    if (isRecent && !(await wasConfirmed(context, rules, cancellation))) return true;
+  }
+  return false;
 }
