@@ -82,3 +82,23 @@ test("somebody who may not see the holders' names is told how to name one", () =
     /not shown to you.*Hal Old \(1\/3\), b{64} \(2\/3\)\. A clerk or registrar can tell you/,
   );
 });
+
+test("--parcel keeps an area's figure and unit, and takes no mistyped area for a part of the number", () => {
+  const rule = parseRules(landRules).steps["take-over"];
+  assert.ok(rule);
+  const record = { number: "1", version: 0, holders: [], entries: [], parcels: [] };
+  const read = (...parcel: string[]): unknown => {
+    const options = { to: "a".repeat(64), name: "A. Moreau", parcel };
+    const { change } = buildChange(options, { name: "take-over", rule, record, otherRecords: [] });
+    return change.find((item) => item.verb === "open")?.parcels;
+  };
+
+  assert.deepEqual(read("P1:5,000 sq ft", "P2:.50ac", "P3:400", "12:3a", "12:3.01:"), [
+    { number: "P1", area: 465, statedArea: "5000 sq ft" },
+    { number: "P2", area: 2023, statedArea: "0.50 acres" },
+    { number: "P3", area: 400 },
+    { number: "12:3a" },
+    { number: "12:3.01" },
+  ]);
+  for (const text of ["P1:0.5", "P1:5 miles", "P1:0"]) assert.throws(() => read(text), /is not an area/, text);
+});

@@ -84,7 +84,3 @@ export function formatAreaWithEstimate(parcel: ParcelArea, language: string): st
   const statedArea = acres >= 0.25 ? `${acres.toFixed(2)} acres` : `${squareFeet} sq ft`;
   return `${text} (${language === "es" ? "aprox." : "about"} ${formatParcelArea({ statedArea }, language)})`;
 }
-
-export function formatExactArea(area: number, language: string): string {
-  return formatAreaWithEstimate({ area }, language) ?? "";
-}

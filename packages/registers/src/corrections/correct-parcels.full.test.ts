@@ -151,6 +151,11 @@ async function testCorrections(t: TestContext, isOnLedger: boolean): Promise<voi
     );
     const change: Change[] = [{ verb: "close" }, ...opens];
     assertRegistered(await settle(await apply({ about: ["land", "6", "split"], change }, owner, surveyor, officer)));
+
+    // The divided title can no longer be corrected, but a table with the same area is not in conflict with it.
+    const table = { records: [row("6", { area: 1394 })], correct: { reason: "Another unit." } };
+    const again = await admin.importRecords("land", table);
+    assert.deepEqual([again.unchanged, again.refused], [1, []]);
   });
 
   await t.test("a split depends on the parcels, and can be undone and made again", async () => {
