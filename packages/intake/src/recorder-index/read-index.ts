@@ -7,7 +7,7 @@ import { toFeedTable } from "../feed/draft/table-draft.ts";
 import { readSampleValues, type TableSample } from "../feed/draft/table-sample.ts";
 import { createMemorySpool, readRecords } from "../feed/read-export.ts";
 import type { BadRow } from "../feed/row-parts.ts";
-import type { DayOrder } from "../table/cells/parse-day.ts";
+import { type DayOrder, isEmptyDate } from "../table/cells/parse-day.ts";
 import { type TableBatch, toTableBatch } from "../table/stream-table.ts";
 import { type BookDocument, createBookFinder } from "./book-references.ts";
 import { type IndexTable, listIndexRows, toIndexSample } from "./index-tables.ts";
@@ -103,7 +103,7 @@ async function readDocuments(
   return documents.filter(({ record: { number, fields = {} }, index }) => {
     const [first, twin] = documentsByNumber.get(number) ?? [];
     if (refusedNumbers.has(number) || first?.index !== index) report(0, index, "twice");
-    else if (fields["recorded"] === undefined) report(0, index, "date");
+    else if (fields["recorded"] === undefined || isEmptyDate(fields["recorded"].slice(0, 10))) report(0, index, "date");
     else if (fields["kind"] === undefined) report(0, index, "code");
     else return twin === undefined;
     return false;

@@ -10,7 +10,7 @@ import {
 } from "../table/cells/no-value.ts";
 import type { Table } from "../table/read-table.ts";
 import type { Reason } from "../words/reason.ts";
-import { InvalidDayError, toDaySource } from "./day-reader.ts";
+import { InvalidDayError, toDaySource, toEndSource } from "./day-reader.ts";
 import { personNameFields } from "./empty-cells.ts";
 import { fieldNameOf } from "./field-name.ts";
 import { type DaySource, type Mapping, type ReaderFactory, sourceColumnsOf } from "./mapping.ts";
@@ -37,7 +37,11 @@ export function createFieldsReader(
     if ("date" in source) return createDayFieldReader(table, name, source, createTextReader, fields, name === endField);
     if (personNameFields.has(name)) {
       const read = createReader(isOwnNameField(name) ? "name" : "text")(source);
-      return (cells) => [name, read(cells)];
+      return (cells) => {
+        const person = read(cells);
+        if (person.includes("\n")) throw new UnreadableRowError(["line-break", name]);
+        return [name, person];
+      };
     }
     // A mapping without lists keeps its other fields as they are written.
     if (empty === undefined || "text" in source) {
@@ -69,7 +73,7 @@ function createDayFieldReader(
   isEndDate: boolean,
 ): ReadField {
   const toMappingPatch = (newSource: object) => ({ fields: { [name]: newSource } });
-  const readDay = createTextReader(source, toMappingPatch);
+  const readDay = createTextReader(isEndDate ? toEndSource(source, "record") : source, toMappingPatch);
   const readRawText = createTextReader(sourceColumnsOf(source));
   const fallbackField = fieldNameOf(`${name} as written`, (fieldName) => fieldName in fields);
   const patterns =
@@ -88,14 +92,19 @@ function createDayFieldReader(
     }),
     ...(isEndDate ? [] : [createAnswer("date", toMappingPatch({ ...source, otherwise: fallbackField }))]),
   ];
-  const question: MappingQuestion = { code: "date", about: sourceColumnsOf(source).join(", "), answers };
+  const about = sourceColumnsOf(source).join(", ");
   return (cells) => {
     try {
       return [name, readDay(cells)];
     } catch (error) {
       if (!(error instanceof InvalidDayError)) throw error;
+      const question: MappingQuestion = {
+        code: "date",
+        about,
+        answers: [...(error.question?.answers ?? []), ...answers],
+      };
       if (isEndDate && !isDatabaseNull(readRawText(cells)))
-        throw new UnreadableRowError(["not-an-end", error.reason], answers.length > 0 ? question : undefined);
+        throw new UnreadableRowError(["not-an-end", error.reason], question.answers.length > 0 ? question : undefined);
       if (isEmptyPlaceholder(readRawText(cells))) return [name, ""];
       if (source.otherwise !== undefined) return [source.otherwise, readRawText(cells)];
       throw new UnreadableRowError(error.reason, question);

@@ -13,6 +13,7 @@ import {
 import type { CellUse } from "../table/cells/no-value.ts";
 import type { Table } from "../table/read-table.ts";
 import { isReason, type Reason } from "../words/reason.ts";
+import { requireColumnIndex } from "./column-index.ts";
 import { appendUnit, isPercentHeader } from "./column-units.ts";
 import {
   type CellReader,
@@ -23,7 +24,7 @@ import {
   type ReaderFactory,
 } from "./mapping.ts";
 import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
-import { parseShare, type Share } from "./share.ts";
+import { isRoundedShare, parseShare, type Share } from "./share.ts";
 
 /** The notary's limit, in characters. */
 const maxNameLength = 512;
@@ -133,7 +134,25 @@ function createShareReader(table: Table, createTextReader: ReaderFactory, source
     }
   };
   const unit = isPercentHeader(headerOf(source)) && table.rows.some(({ cells }) => isAboveOne(cells)) ? "%" : undefined;
-  return (cells) => appendUnit(read(cells), unit);
+  const rounded = findRoundedShares(table, source, unit);
+  return (cells) => {
+    const text = appendUnit(read(cells), unit);
+    if (rounded.has(text)) throw new UnreadableRowError(["share-rounded", text, rounded.get(text)]);
+    return text;
+  };
+}
+
+/** The shares that a workbook shows rounded, each with its stored number. 67% and 33% add up, but may be thirds. */
+function findRoundedShares(table: Table, source: ColumnSource, unit: string | undefined): Map<string, string> {
+  const rounded = new Map<string, string>();
+  if (table.readStored === undefined || headerOf(source) === "") return rounded;
+  const position = requireColumnIndex(table, headerOf(source));
+  for (const { row, cells } of table.rows) {
+    const text = appendUnit(cells[position] ?? "", unit);
+    const stored = table.readStored(row, position);
+    if (stored !== undefined && isRoundedShare(text, Number(stored))) rounded.set(text, stored);
+  }
+  return rounded;
 }
 
 /** @throws UnreadableRowError */

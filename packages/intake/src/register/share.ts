@@ -1,5 +1,5 @@
 /** Shares as people write them: 1/2, 1, 50 %, 0,5. */
-import type { Reason } from "../words/reason.ts";
+import { isReason, type Reason } from "../words/reason.ts";
 
 export type Share = readonly [numerator: number, denominator: number];
 
@@ -24,6 +24,12 @@ export function parseShare(text: string): Share | Reason {
   const divisor = greatestCommonDivisor(fullNumerator, fullDenominator);
   const share: Share = [Number(fullNumerator / divisor), Number(fullDenominator / divisor)];
   return share[1] <= Number.MAX_SAFE_INTEGER ? share : ["share-precise", text];
+}
+
+/** Whether a cell that shows this share stores another number, also if that number is read as percent. */
+export function isRoundedShare(text: string, stored: number): boolean {
+  const share = parseShare(text);
+  return !isReason(share) && [stored, stored / 100].every((value) => Math.abs(share[0] / share[1] - value) > 1e-12);
 }
 
 /** Detects a share that a spreadsheet has turned into a date, such as 1/2 into a day in February. */

@@ -31,6 +31,9 @@ const collectionSchema = v.object({
   type: v.literal("FeatureCollection"),
   features: v.array(featureSchema),
   crs: v.fallback(v.optional(v.object({ properties: anyObject })), undefined),
+  // ArcGIS marks a result that it has cut short, in one of two places.
+  exceededTransferLimit: v.optional(v.unknown()),
+  properties: v.fallback(anyObject, {}),
 });
 
 /** @throws USAGE_FILE */
@@ -56,7 +59,9 @@ function parseCollection(text: string): { readonly features: readonly Feature[];
   const boundaries = findFeatureBoundaries(text);
   const textWithoutFeatures =
     boundaries.length === 0 ? text : text.slice(0, (boundaries[0] as number) + 1) + text.slice(boundaries.at(-1));
-  const { features: remainingFeatures, crs } = parseJson(textWithoutFeatures, collectionSchema);
+  const { features: remainingFeatures, crs, ...marks } = parseJson(textWithoutFeatures, collectionSchema);
+  if (marks.exceededTransferLimit || marks.properties["exceededTransferLimit"]) throw badFileError(["cut-short"]);
+
   const featureTexts = boundaries.slice(1).map((end, index) => text.slice((boundaries[index] as number) + 1, end));
   const isEmpty = featureTexts.length === 1 && featureTexts[0]?.trim() === "";
   const features = isEmpty ? [] : featureTexts.map((piece) => parseJson(piece, featureSchema));

@@ -2,11 +2,10 @@
 
 import { chooseByName, detectFileKind, unsupportedArchiveError, unsupportedKindError } from "./files/file-kind.ts";
 import type { OpenDatabase } from "./files/geopackage.ts";
+import type { WorkbookOptions } from "./files/workbook.ts";
 import { type ReadTableOptions, readTable, type Table } from "./read-table.ts";
 
-export interface TableFileOptions extends ReadTableOptions {
-  /** The sheet to read, if a workbook has several. */
-  readonly sheet?: string | undefined;
+export interface TableFileOptions extends ReadTableOptions, WorkbookOptions {
   /** The layer to read, if a GeoPackage or an archive has several. */
   readonly layer?: string | undefined;
   readonly openDatabase: OpenDatabase;

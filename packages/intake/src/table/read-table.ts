@@ -38,6 +38,10 @@ export interface Table {
   readonly crs?: string | undefined;
   /** Columns that the file stores as numbers, whose decimal mark is therefore a point. */
   readonly numeric?: readonly string[];
+  /** By row, the positions of the cells whose number format cannot be applied. They have their stored values. */
+  readonly unformatted?: ReadonlyMap<number, readonly number[]>;
+  /** The number that a workbook stores in a cell, which the cell may show rounded. */
+  readonly readStored?: (row: number, position: number) => string | undefined;
   /**
    * Returns a row's cells with its outline converted to degrees. Converting is slow, so it is done only when the row is
    * needed. It may add the row to `faults`.

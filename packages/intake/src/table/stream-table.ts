@@ -127,11 +127,12 @@ export function toTableBatch({ columns, rows, faults }: Table, hasHeader = true)
 
 /** Reads a workbook or a dBASE file. @throws USAGE, USAGE_FILE */
 export function readBinaryTable(bytes: Uint8Array, options: StreamOptions): Promise<Table> {
-  const { wanted, sheet, encoding, separator, positions, hasHeader = true } = options;
+  const { wanted, sheet, encoding, separator, positions, hasHeader = true, appliesFormats = false } = options;
   return readTableFile(bytes, {
     wanted: hasHeader ? wanted : [],
     headerRows: hasHeader ? undefined : "none",
     sheet,
+    appliesFormats,
     encoding,
     separator,
     positions,

@@ -22,6 +22,8 @@ export interface TableFormat {
   readonly positions?: ColumnPositions;
   /** A workbook's sheet. Default: the one that has the columns. */
   readonly sheet?: string;
+  /** Whether a workbook's cells are read as they show. Default: false, as they are stored. */
+  readonly appliesFormats?: boolean;
 }
 
 const usualSeparators = [",", ";", "\t", "|"];

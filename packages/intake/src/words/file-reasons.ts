@@ -4,6 +4,15 @@ export const fileReasons = {
   "day-order": '"{0}" does not tell whether the day or the month comes first in {1}',
   "not-a-day": 'its {0} "{1}" is not a date; write it like 2008-11-10 or 10.11.2008',
   "part-of-day": "its date ({0}) is not a whole date; correct it, with four digits for the year",
+  "year-or-day": "its {0} shows {2}, but may be the number {1}, typed in place of a whole date",
+  "maybe-empty": "its {0} is {1}, which a database may have written for an empty date",
+  "no-zone": 'its {0} is the time {1}, whose day depends on your time zone ("timeZone" in the mapping)',
+  unformatted:
+    "the number format of its {0} cannot be applied; format the cell as text, and write it as it should read",
+  "share-rounded": "the share {0} is rounded from {1}; format the column as a fraction, or write it like 1/3 as text",
+  "line-break": "its {0} has a line break; write one name on one line",
+  "cut-short":
+    "The service left records out of this file (exceededTransferLimit). Download the whole layer, for example with the site's export or with ogr2ogr.",
   "line-length": "its line does not have {0} characters, as the others have, so its cells may be cut or shifted",
   "no-xml": "XML is not read. Have the system export CSV, text with fixed widths, or a workbook (.xlsx).",
   "year-1900": "Databases write 1900-01-01 for an unknown date. Check the date of birth in these rows: {0}.",

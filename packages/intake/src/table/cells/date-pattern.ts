@@ -24,6 +24,14 @@ export function isDatePattern(pattern: string): boolean {
   return parts.sort().join("") === "DMY" && /^[-/., ]*$/.test(pattern.replace(tokenPattern, ""));
 }
 
+export function isTimeZone(name: string): boolean {
+  try {
+    return new Intl.DateTimeFormat("en", { timeZone: name }) !== undefined;
+  } catch {
+    return false; // harmless: reported; the caller refuses the name
+  }
+}
+
 export const hasShortYear = (pattern = ""): boolean => pattern.includes("YY") && !pattern.includes("YYYY");
 
 /** Undefined if the pattern says nothing about 01/02/2026: American systems write 16-DEC-24 too. */

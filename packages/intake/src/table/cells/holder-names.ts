@@ -130,14 +130,17 @@ const isWholePerson = (text: string): boolean => hasTwoWords(text) && isPerson(t
 /** Only a firm's legal form makes one name of several parts: "Kent Bank & Trust Co", but not "Al Ash & Birch Ltd". */
 function mayBeSeveralHolders(name: string): boolean {
   const conjoinedParts = name.split(conjunctionPattern);
-  if (conjoinedParts.length > 1 && (conjoinedParts.includes("") || /[;|]/.test(name) || twoCompaniesPattern.test(name)))
+  if (
+    conjoinedParts.length > 1 &&
+    (conjoinedParts.includes("") || /[;|\n]/.test(name) || twoCompaniesPattern.test(name))
+  )
     return true;
   const parts = conjoinedParts.flatMap((part) => part.split(",")).filter((part) => !isNameSuffix(part));
   if (legalFormPattern.test(name) || /& sons$/i.test(name))
     return (
       twoCompaniesPattern.test(name) || (conjoinedParts.length > 1 && conjoinedParts.slice(0, -1).some(isWholePerson))
     );
-  if (conjoinedParts.length > 1) return !/^\S+\n\S+$/.test(name);
+  if (conjoinedParts.length > 1) return true;
   return (
     parts.length > 2 ||
     [parts, name.split(" y ")].some(

@@ -44,6 +44,11 @@ export function isPlaceholderDate(day: string): boolean {
   return ["0001-01-01", "1753-01-01", "1899-12-30"].includes(day);
 }
 
+/** The same for a date that cannot really be that early. SQL Server and Excel write these two days for an empty date. */
+export function isEmptyDate(day: string): boolean {
+  return isPlaceholderDate(day) || day === "1900-01-01" || day === "1899-12-31";
+}
+
 /** Whether there are non-empty cells and all of them look like dates. @param texts the column's cells */
 export function areDates(texts: Iterable<string>): boolean {
   let hasAnyDate = false;

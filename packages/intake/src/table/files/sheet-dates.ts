@@ -1,12 +1,13 @@
 /** A workbook's dates (ECMA-376 §18.17.4), as the spreadsheet shows them. */
 import { strFromU8, strToU8 } from "fflate";
+import { type Parts, readPartOf } from "./workbook-xml.ts";
 
 /**
  * Rewrites what the library would read as another day: the 1904 date system as LibreOffice declares it, and ISO 8601
  * times without a zone, which it takes as the reader's local time.
  * @returns day 0 of the workbook's date system
  */
-export function normalizeDates(parts: Record<string, Uint8Array>): string {
+export function normalizeDates(parts: Parts): string {
   for (const [name, bytes] of Object.entries(parts)) {
     if (!/(workbook|worksheets\/[^/]+)\.xml$/.test(name)) continue;
     const xml = strFromU8(bytes);
@@ -15,7 +16,7 @@ export function normalizeDates(parts: Record<string, Uint8Array>): string {
       .replace(/( t="d"[^<>]*><v>[\d-]+T[\d:.]+)</g, "$1Z<");
     if (normalizedXml !== xml) parts[name] = strToU8(normalizedXml);
   }
-  return /date1904=["']1/.test(strFromU8(parts["xl/workbook.xml"] ?? new Uint8Array())) ? "1904-01-01" : "1899-12-30";
+  return /date1904=["']1/.test(readPartOf(parts, "xl/workbook.xml")) ? "1904-01-01" : "1899-12-30";
 }
 
 /** Gives 2008-11-10, or 2008-11-10 14:30:00. */

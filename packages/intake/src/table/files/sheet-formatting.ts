@@ -2,10 +2,9 @@
  * What a workbook shows beside its values: merged cells (ECMA-376 §18.3.1.55), hidden rows and sheets,
  * comments, and text that is struck through.
  */
-import { strFromU8 } from "fflate";
 import type { MergedRange } from "../column-names.ts";
 import type { Row } from "../split-rows.ts";
-import { type Attributes, listElements, visitXml } from "./workbook-xml.ts";
+import { type Attributes, listElements, type Parts, readPartOf, visitXml } from "./workbook-xml.ts";
 
 export interface SheetFormatting {
   readonly isHidden: boolean;
@@ -33,23 +32,31 @@ interface StruckParts {
   readonly strings: ReadonlySet<number>;
 }
 
-/** The formatting of each sheet, by its name. @param parts the workbook's files @throws USAGE_FILE */
-export function readFormatting(parts: Readonly<Record<string, Uint8Array>>): Map<string, SheetFormatting> {
-  const readPart: ReadPart = (path) => strFromU8(parts[path] ?? new Uint8Array());
-  const links = listElements(readPart("xl/_rels/workbook.xml.rels"), "Relationship");
+/** @param parts the workbook's files @throws USAGE_FILE */
+export function listSheets(parts: Parts): { name: string; path: string; isHidden: boolean }[] {
+  const links = listElements(readPartOf(parts, "xl/_rels/workbook.xml.rels"), "Relationship");
   const targets = new Map(links.map(({ Id, Target }) => [Id, Target]));
+  return listElements(readPartOf(parts, "xl/workbook.xml"), "sheet").map(({ id, name = "", state = "" }) => ({
+    name,
+    path: `xl/${targets.get(id)?.replace(/^\/xl\//, "")}`,
+    isHidden: /hidden/i.test(state),
+  }));
+}
+
+/** The formatting of each sheet, by its name. @throws USAGE_FILE */
+export function readFormatting(parts: Parts): Map<string, SheetFormatting> {
+  const readPart: ReadPart = (path) => readPartOf(parts, path);
   const struck = {
     styles: findStruckStyles(readPart("xl/styles.xml")),
     strings: findStruckItems(readPart("xl/sharedStrings.xml"), "sst"),
   };
 
   return new Map(
-    listElements(readPart("xl/workbook.xml"), "sheet").map(({ id, name = "", state = "" }) => {
-      const path = `xl/${targets.get(id)?.replace(/^\/xl\//, "")}`;
+    listSheets(parts).map(({ name, path, isHidden }) => {
       const xml = readPart(path);
       const rows = xml.includes("hidden") ? listElements(xml, "row") : [];
       const formatting = {
-        isHidden: /hidden/i.test(state),
+        isHidden,
         hiddenRows: rows.filter(({ hidden }) => isTrue(hidden)).map(({ r }) => Number(r)),
         merges: listElements(xml, "mergeCell").flatMap(({ ref = "" }) => parseMergeRange(ref)),
         struckColumnsByRow: findStruckCells(xml, struck),

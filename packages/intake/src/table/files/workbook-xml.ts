@@ -1,8 +1,14 @@
 /** Reads the XML parts of a workbook. Names are given without their namespace prefix, which differs between programs. */
+import { strFromU8 } from "fflate";
 import { Parser } from "saxen";
 import { damagedFileError } from "./file-kind.ts";
 
 export type Attributes = Readonly<Record<string, string | undefined>>;
+
+/** A workbook's files, by their paths. */
+export type Parts = Record<string, Uint8Array>;
+
+export const readPartOf = (parts: Parts, path: string): string => strFromU8(parts[path] ?? new Uint8Array());
 
 export interface XmlVisitor {
   onElement(name: string, readAttributes: () => Attributes, ancestors: readonly string[]): void;

@@ -8,15 +8,23 @@ import type { Table } from "../read-table.ts";
 import type { Row } from "../split-rows.ts";
 import { detectLayout, hasColumns, hasHeaderLine, type LayoutOptions } from "../table-layout.ts";
 import { chooseByName, damagedFileError } from "./file-kind.ts";
+import {
+  type CellFormats,
+  createDigitFormat,
+  createFormat,
+  findCellFormats,
+  readFormatCodes,
+} from "./number-formats.ts";
 import { formatDisplayedDate, formatStoredDate, normalizeDates } from "./sheet-dates.ts";
 import {
   columnIndexOf,
   emptyFormatting,
   fillMergedCells,
+  listSheets,
   readFormatting,
   type SheetFormatting,
 } from "./sheet-formatting.ts";
-import { listElements } from "./workbook-xml.ts";
+import { type Parts, readPartOf } from "./workbook-xml.ts";
 import type { ZipArchive } from "./zip-archive.ts";
 
 /**
@@ -29,24 +37,35 @@ interface NumberCell {
   readonly digits: string;
 }
 
-interface WorkbookOptions extends LayoutOptions {
+export interface WorkbookOptions extends LayoutOptions {
+  /** The sheet to read, if a workbook has several. */
   readonly sheet?: string | undefined;
+  /**
+   * Default: true, unless `isExact`. If false, only formats of zeros and separators count. Guards and feeds compare a
+   * cell with how it was read before, so that reading must never change.
+   */
+  readonly appliesFormats?: boolean;
 }
 
 interface Sheet extends SheetFormatting {
   readonly name: string;
   readonly rawValues: readonly (readonly unknown[])[];
   readonly nonEmptyRows: readonly Row[];
+  readonly unformatted: ReadonlyMap<number, readonly number[]>;
 }
 
 /** @throws USAGE, USAGE_FILE */
 export async function readWorkbook(archive: ZipArchive, options: WorkbookOptions): Promise<Table> {
-  const sheets = await readNonEmptySheets(archive, options.isExact === true);
+  const sheets = await readNonEmptySheets(archive, options);
   const sheet = chooseSheet(sheets, options);
   const layout = detectLayout(sheet.nonEmptyRows, options, sheet.merges);
   const { rows, filledMerges } = fillMergedCells(layout.rows, sheet.merges);
-  const numericColumns = layout.columns.filter((_, index) =>
-    rows.every(({ row }) => typeof sheet.rawValues[row - 1]?.[index] !== "string"),
+  const readStored = (row: number, position: number): string | undefined =>
+    (sheet.rawValues[row - 1]?.[position] as NumberCell | null | undefined)?.digits;
+  const numericColumns = layout.columns.filter(
+    (_, index) =>
+      rows.every(({ row }) => typeof sheet.rawValues[row - 1]?.[index] !== "string") ||
+      rows.some(({ row, cells }) => readStored(row, index) !== undefined && cells[index]?.includes(",")),
   );
   const names = sheets.map(({ name }) => name);
   const hiddenRowSet = new Set(sheet.hiddenRows);
@@ -66,6 +85,8 @@ export async function readWorkbook(archive: ZipArchive, options: WorkbookOptions
     merges: filledMerges,
     struck: sheet.struckColumnsByRow,
     numeric: numericColumns,
+    unformatted: sheet.unformatted,
+    readStored,
     notes,
     format,
     sheets: { names, read: sheet.name },
@@ -81,14 +102,17 @@ function createListReason(code: ReasonCode, items: readonly (string | number)[],
 }
 
 /** The sheets that are not empty. */
-async function readNonEmptySheets(archive: ZipArchive, isExact: boolean): Promise<Sheet[]> {
-  const parts = rewriteFormattedCells(archive.unpack(archive.fileNames.filter((name) => /\.(xml|rels)$/.test(name))));
+async function readNonEmptySheets(archive: ZipArchive, options: WorkbookOptions): Promise<Sheet[]> {
+  const { isExact = false, appliesFormats = !isExact } = options;
+  const parts = archive.unpack(archive.fileNames.filter((name) => /\.(xml|rels)$/.test(name)));
+  prepareSheets(parts);
   const dayZero = isExact ? undefined : normalizeDates(parts);
-  const formatDate = (date: Date): string =>
-    dayZero === undefined ? formatStoredDate(date) : formatDisplayedDate(date, dayZero);
-  const formatCell = (value: unknown): string =>
-    value instanceof Date ? formatDate(value) : formatValue(value, isExact);
   const formatting = isExact ? undefined : readFormatting(parts);
+  const formats = readFormatCodes(readPartOf(parts, "xl/styles.xml")).map((code) =>
+    appliesFormats ? createFormat(code, dayZero === "1904-01-01") : createDigitFormat(code),
+  );
+  const paths = new Map(listSheets(parts).map(({ name, path }) => [name, path]));
+
   const zipBytes = zipSync(parts, { level: 0 }).buffer as ArrayBuffer;
   const rawSheets = await readSheets<NumberCell>(zipBytes, {
     trim: false,
@@ -96,8 +120,10 @@ async function readNonEmptySheets(archive: ZipArchive, isExact: boolean): Promis
   }).catch((error: unknown) => Promise.reject(damagedFileError("workbook", error)));
   const sheets = rawSheets
     .map(({ sheet: name, data: rawValues }) => {
-      const nonEmptyRows = rawValues.flatMap((values, index) => toNonEmptyRow(values.map(formatCell), index));
-      return { name, rawValues, nonEmptyRows, ...(formatting?.get(name) ?? emptyFormatting) };
+      const xml = formats.some(Boolean) ? readPartOf(parts, paths.get(name) ?? "") : "";
+      const cellFormats = findCellFormats(appliesFormats || xml.includes("<c ") ? xml : "", formats);
+      const cells = formatRows(rawValues, cellFormats, dayZero);
+      return { name, rawValues, ...cells, ...(formatting?.get(name) ?? emptyFormatting) };
     })
     .filter(({ nonEmptyRows }) => nonEmptyRows.length > 0);
   if (sheets.length === 0) throw badFileError(["empty-workbook"]);
@@ -121,13 +147,40 @@ function chooseSheet(sheets: readonly Sheet[], options: WorkbookOptions): Sheet 
   return sheets.find(({ name }) => name === chosenName) as Sheet;
 }
 
-function toNonEmptyRow(cells: readonly string[], index: number): Row[] {
-  return cells.some((cell) => cell.trim() !== "") ? [{ row: index + 1, cells }] : [];
+/** @param dayZero undefined if the cells are read exactly */
+function formatRows(
+  rawValues: Sheet["rawValues"],
+  formats: CellFormats,
+  dayZero: string | undefined,
+): Pick<Sheet, "nonEmptyRows" | "unformatted"> {
+  const unformatted = new Map<number, number[]>();
+  const zeroTime = Date.parse(dayZero ?? "1899-12-30");
+  const nonEmptyRows = rawValues.flatMap((values, index) => {
+    const row = index + 1;
+    const cells = values.map((value, position) => {
+      const format = formats[index]?.[position];
+      if (format === undefined || value === null || typeof value === "boolean") return formatValue(value, dayZero);
+
+      const shown = format(toFormatInput(value, zeroTime));
+      if (shown === undefined) unformatted.getOrInsert(row, []).push(position);
+      return shown ?? formatValue(value, dayZero);
+    });
+    return cells.some((cell) => cell.trim() !== "") ? { row, cells } : [];
+  });
+  return { nonEmptyRows, unformatted };
 }
 
-function formatValue(value: unknown, isExact: boolean): string {
+/** A date is its count of days since `zeroTime`, to the nearest second. */
+function toFormatInput(value: unknown, zeroTime: number): string | number {
+  if (value instanceof Date) return Math.round((value.getTime() - zeroTime) / 1000) / 86_400;
+  return typeof value === "string" ? value : Number((value as NumberCell).digits);
+}
+
+function formatValue(value: unknown, dayZero: string | undefined): string {
+  const isExact = dayZero === undefined;
   if (value === null || value === undefined) return "";
   if (typeof value !== "object") return String(value);
+  if (value instanceof Date) return isExact ? formatStoredDate(value) : formatDisplayedDate(value, dayZero);
   const { digits } = value as NumberCell;
   if (isExact && /^-?\d{16,}$/.test(digits)) return digits;
   // Spreadsheets store 15 digits. A longer number has lost its last digits, so it is written with an exponent to show
@@ -136,12 +189,8 @@ function formatValue(value: unknown, isExact: boolean): string {
   return Math.abs(number) < 1e15 ? String(number) : number.toExponential().toUpperCase();
 }
 
-/**
- * Rewrites as text the cells that the library would read differently from how they look: errors such as #N/A, which it
- * reads as empty, and numbers whose format adds zeros or dashes, as in 02-022-003.
- */
-function rewriteFormattedCells(parts: Record<string, Uint8Array>): Record<string, Uint8Array> {
-  const patterns = readDigitPatterns(strFromU8(parts["xl/styles.xml"] ?? new Uint8Array()));
+/** Refuses sheets that cannot be read. Turns errors such as #N/A into text, since the library reads them as empty. */
+function prepareSheets(parts: Parts): void {
   let cellCount = 0;
   for (const [name, bytes] of Object.entries(parts)) {
     if (!/worksheets\/[^/]+\.xml$/.test(name)) continue;
@@ -151,36 +200,8 @@ function rewriteFormattedCells(parts: Record<string, Uint8Array>): Record<string
     const [, formulaCellRef] =
       /<c (?![^<>]*t="str")[^<>]*?\br="(\w+)"[^<>]*><f\b[^<>]*>[^<]*<\/f>(?:<v ?\/>|<v><\/v>|<\/c>)/.exec(xml) ?? [];
     if (formulaCellRef !== undefined) throw badFileError(["formula", formulaCellRef]);
-    if (!patterns.some(Boolean) && !xml.includes(' t="e"')) continue;
-    const rewrittenXml = xml.replace(
-      /<c ([^<>]*)>(<f\b[^<>]*(?:\/>|>[^<]*<\/f>))?<v>([^<]*)<\/v>/g,
-      (cell, attributes, _, value) => {
-        const type = /\bt="(\w+)"/.exec(attributes)?.[1] ?? "n";
-        const pattern =
-          type === "n" && /^\d{1,15}$/.test(value) && patterns[Number(/\bs="(\d+)"/.exec(attributes)?.[1])];
-        if (!pattern && type !== "e") return cell;
-        return `<c ${attributes.replace(/\bt="\w+"/, "")} t="str"><v>${pattern ? applyDigitPattern(pattern, value) : value}</v>`;
-      },
-    );
-    parts[name] = strToU8(rewrittenXml);
+    if (xml.includes(' t="e"')) parts[name] = strToU8(xml.replace(/(<c [^<>]*?)\bt="e"/g, '$1t="str"'));
   }
-  return parts;
-}
-
-/** For each cell style, its number format if that has only zeros and separators, otherwise undefined (§18.8.31). */
-function readDigitPatterns(styles: string): (string | undefined)[] {
-  const formats = listElements(styles, "numFmt", "numFmts");
-  const codes = new Map(formats.map(({ numFmtId, formatCode }) => [numFmtId, formatCode]));
-  return listElements(styles, "xf", "cellXfs").map(({ numFmtId }) => {
-    const code = codes.get(numFmtId) ?? "";
-    return /^0([0 -]|\\[-./ ]|"[-./ ]")+$/.test(code) ? code.replace(/[\\"]/g, "") : undefined;
-  });
-}
-
-function applyDigitPattern(pattern: string, value: string): string {
-  const digits = [...value.padStart(pattern.replace(/[^0]/g, "").length, "0")];
-  const outputChars = [...pattern].reverse().map((char) => (char === "0" ? digits.pop() : char));
-  return digits.join("") + outputChars.reverse().join("");
 }
 
 /** The size of the rectangle that holds all values. */

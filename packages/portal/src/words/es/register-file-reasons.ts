@@ -4,6 +4,16 @@ export const fileReasons = {
   "day-order": "“{0}” no indica si en {1} va primero el día o el mes",
   "not-a-day": "en {0}, “{1}” no es una fecha; escríbala como 2008-11-10 o 10.11.2008",
   "part-of-day": "su fecha ({0}) no está completa; corríjala, con cuatro cifras para el año",
+  "year-or-day": "en {0} se ve {2}, pero puede ser el número {1}, escrito en lugar de una fecha completa",
+  "maybe-empty": "en {0} dice {1}, que una base de datos pudo escribir en lugar de una fecha vacía",
+  "no-zone": "en {0} está la hora {1}, cuyo día depende de su zona horaria (“timeZone” en la correspondencia)",
+  unformatted:
+    "no se puede aplicar el formato de número de {0}; dé formato de texto a la celda y escríbala como debe leerse",
+  "share-rounded":
+    "la participación {0} es un redondeo de {1}; dé formato de fracción a la columna, o escríbala como texto, como 1/3",
+  "line-break": "en {0} hay un salto de línea; escriba un solo nombre en una línea",
+  "cut-short":
+    "El servicio dejó registros fuera de este archivo (exceededTransferLimit). Descargue la capa completa, por ejemplo con la exportación del sitio o con ogr2ogr.",
   "line-length":
     "su línea no tiene {0} caracteres, como las demás, así que sus celdas pueden estar cortadas o desplazadas",
   "no-xml": "No se lee XML. Haga que el sistema exporte CSV, texto de ancho fijo o un libro (.xlsx).",
