@@ -9,19 +9,21 @@ export {
   toIndexSample,
 } from "./recorder-index/index-tables.ts";
 export { type IndexProblem, readIndex } from "./recorder-index/read-index.ts";
+export { chooseMapping, type MappingChoice } from "./register/choose-mapping.ts";
 export { listPlaceholderChoices, type PlaceholderChoice } from "./register/empty-cells.ts";
 export { type ExportRow, exportColumnsOf, toExportRows } from "./register/export-table.ts";
 export { fieldNameOf } from "./register/field-name.ts";
 export type { GatheredRecord } from "./register/gather-records.ts";
-export type { Mapping } from "./register/mapping.ts";
+export { type Mapping, sealMeanings } from "./register/mapping.ts";
 export { parseMapping, toMappingJson } from "./register/mapping-file.ts";
 export { applyAnswer, type MappingAnswer, type MappingQuestion } from "./register/mapping-question.ts";
+export { hasOpenChoices, type OpenChoices, sampleCellsOf } from "./register/open-choices.ts";
 export type { DecimalMark } from "./register/parse-number.ts";
-export { chooseMapping, fetchPlanOptions, type ImportWarning, planImport, readFiles } from "./register/plan-import.ts";
+export { fetchPlanOptions, type ImportWarning, planImport, readFiles } from "./register/plan-import.ts";
 export type { RefusedRow } from "./register/row-reader.ts";
 export { acceptedRecordsOf, type ImportOutcome, sampleOf, sendRecords } from "./register/send-records.ts";
 export { parseShare, type Share } from "./register/share.ts";
-export type { StandingTerms } from "./register/standing.ts";
+export { fieldOfPart, listStandingParts, type StandingPart, type StandingTerms } from "./register/standing.ts";
 export { detectFileKind } from "./table/files/file-kind.ts";
 export type { SqliteDatabase } from "./table/files/geopackage.ts";
 export { isSameName, type Table } from "./table/read-table.ts";

@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import type { OldRecord } from "@attestry/core/client";
 import { parseMapping } from "../src/register/mapping-file.ts";
-import { chooseMapping, type ImportPlan, readFiles } from "../src/register/plan-import.ts";
+import { type ImportPlan, readFiles } from "../src/register/plan-import.ts";
 import type { StandingTerms } from "../src/register/standing.ts";
 import type { Table } from "../src/table/read-table.ts";
-import { type Worded, wholePlan } from "./whole.ts";
+import { keptProposalOf, type Worded, wholePlan } from "./whole.ts";
 import { type SampleSheet, workbookOf } from "./workbook.ts";
 
 interface Given {
@@ -28,7 +28,7 @@ export async function plan(
   const named = json && parseMapping(JSON.stringify(json), "mapping");
   const bytes = typeof file === "string" ? new TextEncoder().encode(file) : file;
   const read = await readFiles(bytes, { ...options, mapping: named, openDatabase: () => assert.fail() });
-  const done = await wholePlan(read, chooseMapping(read.table, named, hasHolders, standing?.fields, standing).mapping, {
+  const done = await wholePlan(read, named ?? keptProposalOf(read.table, hasHolders, standing), {
     hasHolders,
     standing,
   });

@@ -1,8 +1,16 @@
 /** Runs all planning steps of an import at once, without sending anything. Its reasons are put into English. */
 
+import { birthRules, landRules, parseRules } from "@attestry/core/register";
+import { chooseMapping } from "../src/register/choose-mapping.ts";
+import { withKeptColumns } from "../src/register/field-name.ts";
 import { createRecordGatherer, type GatherResult } from "../src/register/gather-records.ts";
-import { type ImportPlan, planImport } from "../src/register/plan-import.ts";
+import type { JoinedParcels } from "../src/register/join-parcels.ts";
+import type { Mapping } from "../src/register/mapping.ts";
+import { findOpenChoices } from "../src/register/open-choices.ts";
+import { type ImportPlan, type PlanOptions, planImport, planOptionsOf } from "../src/register/plan-import.ts";
 import type { RefusedRow } from "../src/register/row-reader.ts";
+import { fieldOfPart, type StandingTerms } from "../src/register/standing.ts";
+import type { Table } from "../src/table/read-table.ts";
 import { formatReason } from "../src/words/reason.ts";
 
 export type Worded<T> = Omit<T, "refused" | "notes"> & {
@@ -22,10 +30,45 @@ function resultOf<T>(steps: Generator<unknown, T>): T {
   }
 }
 
-export function gatherRecords(...given: Parameters<typeof createRecordGatherer>): Worded<GatherResult> {
-  return worded(resultOf(createRecordGatherer(...given).steps));
+export function gatherRecords(
+  ...[table, mapping, options]: Parameters<typeof createRecordGatherer>
+): Worded<GatherResult> {
+  return worded(resultOf(createRecordGatherer(table, withKeptColumns(mapping, []), options).steps));
 }
 
-export async function wholePlan(...given: Parameters<typeof planImport>): Promise<Worded<ImportPlan>> {
-  return worded(resultOf((await planImport(...given)).steps));
+const usualTerms = [birthRules, landRules].map((text) => planOptionsOf(parseRules(text)).standing);
+
+/** The terms of the register of land, or else of births. */
+export const termsOf = (hasHolders: boolean): StandingTerms => usualTerms[Number(hasHolders)] as StandingTerms;
+
+type GivenOptions = Omit<PlanOptions, "standing"> & { readonly standing?: StandingTerms | undefined };
+
+/** The mapping of a clerk who keeps or ignores the remaining columns, and answers "None" to each other choice. */
+function decideRest(table: Table, mapping: Mapping, use: "keep" | "ignore", options: GivenOptions): Mapping {
+  const { hasHolders, standing = termsOf(hasHolders) } = options;
+  const { columns, parts } = findOpenChoices(table, mapping, hasHolders, standing);
+  let decided = columns.length === 0 ? mapping : { ...mapping, [use]: [...(mapping[use] ?? []), ...columns] };
+  for (const part of parts) {
+    const field = fieldOfPart(part, standing);
+    const none = { text: "" };
+    decided = { ...decided, ...(field ? { fields: { ...decided.fields, [field]: none } } : { [part]: none }) };
+  }
+  return decided;
+}
+
+/** The proposed mapping, with the remaining columns kept as text. */
+export function keptProposalOf(table: Table, hasHolders = true, standing = termsOf(hasHolders)): Mapping {
+  const { mapping } = chooseMapping(table, undefined, { hasHolders, standing });
+  return decideRest(table, mapping, "keep", { hasHolders, standing });
+}
+
+/** Whatever the mapping leaves open is ignored. */
+export async function wholePlan(
+  files: JoinedParcels,
+  mapping: Mapping,
+  options: GivenOptions,
+): Promise<Worded<ImportPlan>> {
+  const { hasHolders, standing = termsOf(hasHolders) } = options;
+  const decided = decideRest(files.table, mapping, "ignore", options);
+  return worded(resultOf((await planImport(files, decided, { ...options, standing })).steps));
 }

@@ -1,6 +1,7 @@
 /** Prints how an import reads a table, and the records that it would create, for a person to check. */
 import type { OldRecord } from "@attestry/core/client";
-import { type GatheredRecord, type Mapping, sampleOf, type Table, toMappingJson } from "@attestry/intake";
+import { formatParcelArea } from "@attestry/core/internal/area";
+import { type GatheredRecord, sampleOf, type Table } from "@attestry/intake";
 import { type Output, sanitize } from "../terminal/output.ts";
 import { formatCount, formatNumber } from "../terminal/progress.ts";
 import { formatAmount } from "./format-money.ts";
@@ -19,13 +20,13 @@ export function printHeader({ header }: Table, output: Output): void {
   output.line(`${headerText}${skippedText} ${header.mayBeData ? doubtfulHeaderHint : hint}`);
 }
 
-export const doubtfulHeaderHint = "The header looks like data. If the table has no header, pass --header-rows none.";
+const doubtfulHeaderHint = "The header looks like data. If the table has no header, pass --header-rows none.";
 
 export function toTableJson({ columns, header, rows, encoding, separator }: Table): object {
   return { encoding, separator, header, columns, rows: rows.slice(0, 3).map(({ cells }) => cells) };
 }
 
-export function printTable(table: Table, mapping: Mapping, isProposed: boolean, output: Output): void {
+export function printTable(table: Table, output: Output): void {
   const { columns, rows, encoding, separator, format = encoding } = table;
   const separatorText =
     separator === undefined ? "" : `, separated by ${separator === "\t" ? "tabs" : `"${separator}"`}`;
@@ -35,12 +36,6 @@ export function printTable(table: Table, mapping: Mapping, isProposed: boolean, 
     for (const [index, cell] of cells.entries())
       if (cell !== "") output.line(`    ${sanitize(columns[index] ?? "")}: ${sanitize(cell.slice(0, 100))}`);
   }
-  output.line();
-  if (!isProposed) return;
-  if (mapping.jointHolders !== undefined)
-    output.line("Holders in one row are taken as joint holders. If they have separate shares, give each a row.");
-  output.line("Proposed column mapping. Correct it, save it, and pass it with --mapping FILE:");
-  output.line(sanitize(JSON.stringify(toMappingJson(mapping), undefined, 2)).replaceAll("\ufffd", "\n"));
   output.line();
 }
 
@@ -65,7 +60,7 @@ function formatRecordLines({ state, holders, parcels = [], entries = [], fields 
       ({ name, key, share, joint }) =>
         `${name ?? key} holds ${share.join("/")}${joint === undefined ? "" : ", jointly"}`,
     ),
-    ...parcels.map(({ number, area }) => `parcel ${number}${area === undefined ? "" : `, ${formatNumber(area)} m²`}`),
+    ...parcels.map((parcel) => [`parcel ${parcel.number}`, formatParcelArea(parcel, "en")].filter(Boolean).join(", ")),
     ...entries.map(({ kind, name, key, amount, currency, until, text }) =>
       [kind, name ?? key, amount !== undefined && formatAmount({ amount, currency }), until && `until ${until}`, text]
         .filter(Boolean)

@@ -18,7 +18,7 @@ test("an import says which rows are the header, which it skips, and which column
   assert.deepEqual(values[0].table.header, { rows: [3], skipped: [1] });
   for (const more of [["--dry-run"], []]) {
     const { stdout, stderr } = await run([...args, ...more], { home });
-    assert.match(stdout + stderr, /Header: row 3\. Skipped above it: row 1\..*left out: \(column C\)/s);
+    assert.match(stdout + stderr, /Header: row 3\. Skipped above it: row 1\..*What is in "\(column C\)"/s);
   }
   writeFileSync(join(home, "births.csv"), "first,Al,Deal\nB2,Bo,Deal\n");
   for (const more of [["--dry-run"], []]) {

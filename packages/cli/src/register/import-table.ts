@@ -8,6 +8,7 @@ import {
   type DecimalMark,
   fetchPlanOptions,
   formatReason,
+  hasOpenChoices,
   type ImportOutcome,
   type ImportWarning,
   parseMapping,
@@ -15,17 +16,22 @@ import {
   readFiles,
   sendRecords,
   type Table,
-  toMappingJson,
 } from "@attestry/intake";
 import type { ExitCode } from "../command.ts";
 import { requiredTokenOptions } from "../settings/administrator-token.ts";
 import { checkText, readBytes, readText, serverUrl } from "../settings/cli-settings.ts";
-import { type Output, quotePath, sanitize } from "../terminal/output.ts";
+import { type Output, sanitize } from "../terminal/output.ts";
 import { createProgress, formatCount, formatNumber } from "../terminal/progress.ts";
 import { printSet } from "./cancel-import.ts";
 import { openDatabase } from "./geopackage-database.ts";
-import { doubtfulHeaderHint, printHeader, printRecords, printTable, toTableJson } from "./import-preview.ts";
-import { printQuestions } from "./import-questions.ts";
+import { printHeader, printRecords, printTable } from "./import-preview.ts";
+import {
+  describeOpenChoices,
+  printMapping,
+  printOpenChoices,
+  printQuestions,
+  toPreviewJson,
+} from "./import-questions.ts";
 import type { RegisterOptions } from "./register-client.ts";
 
 const largeFileBytes = 2 ** 20;
@@ -63,15 +69,20 @@ export async function importTable(
     ...tokenOptions,
     timeout: 120_000,
   });
-  const { hasHolders, expected, fields, standing } = await fetchPlanOptions(client, register);
+  const registerOptions = await fetchPlanOptions(client, register);
   const dryRun = options.dryRun === true;
-  const { mapping, isProposed } = chooseMapping(table, explicitMapping, hasHolders, fields, standing, true);
-  if (isProposed && !dryRun) throw noMappingError(table, hasHolders, [register, path], options);
+  const choice = chooseMapping(table, explicitMapping, registerOptions);
+  const { mapping, open, isGuessed } = choice;
+  if (hasOpenChoices(open) || (isGuessed && !dryRun)) {
+    printOpenChoices(table, choice, registerOptions.standing, output);
+    if (!dryRun) throw new AttestryError("USAGE", describeOpenChoices(choice));
+    output.printJson({ imported: 0, refused: [], dryRun, open, ...toPreviewJson(table, choice) });
+    return 1;
+  }
+
   const crs = options.crs !== undefined && /\.prj$/i.test(options.crs) ? readText(options.crs).trim() : options.crs;
   const planning = await planImport(tables, mapping, {
-    hasHolders,
-    expected,
-    standing,
+    ...registerOptions,
     decimal: parseDecimalMark(options.decimal),
     crs,
   });
@@ -87,12 +98,7 @@ export async function importTable(
   const { leftOut, warnings } = plan;
   const notes = plan.notes.map((note) => formatReason(note));
   const acceptedRecords = dryRun ? acceptedRecordsOf(plan, outcome) : [];
-  const dryRunDetails = dryRun && {
-    dryRun,
-    table: toTableJson(table),
-    mapping: toMappingJson(mapping),
-    records: acceptedRecords,
-  };
+  const dryRunDetails = dryRun && { dryRun, ...toPreviewJson(table, choice), records: acceptedRecords };
   const skippedRows = table.header?.skipped ?? [];
   const remarks = Object.entries({ skipped: skippedRows, leftOut, warnings, notes }).filter(
     ([, { length }]) => length > 0,
@@ -102,14 +108,15 @@ export async function importTable(
   // The mapping is not shown for a table with the usual columns, unless an answer must be added to it.
   const needsMapping = explicitMapping === undefined && outcome.refused.some(({ question }) => question !== undefined);
   if (dryRun || skippedRows.length > 0 || table.header?.mayBeData) printHeader(table, output);
-  if (dryRun) printTable(table, mapping, isProposed || needsMapping, output);
+  if (dryRun) printTable(table, output);
+  if (dryRun && (isGuessed || needsMapping)) printMapping(choice, output);
   printRecords(acceptedRecords, output);
   printWarnings(warnings, output);
   printOutcome(outcome, table, dryRun, output);
   if (outcome.corrections) printSet(register, "correction", outcome.corrections, dryRun, output);
   if (needsMapping && !dryRun) output.note("With --dry-run, the command prints a mapping to begin with.");
   for (const note of notes) output.note(sanitize(note));
-  if (leftOut.length > 0) output.note(sanitize(`Unmapped columns were left out: ${leftOut.join(", ")}.`));
+  if (leftOut.length > 0) output.note(sanitize(`The mapping ignores these columns: ${leftOut.join(", ")}.`));
   return outcome.refused.length === 0 ? 0 : 1;
 }
 
@@ -137,25 +144,12 @@ function parseDecimalMark(text: string | undefined): DecimalMark | undefined {
   throw new AttestryError("USAGE", `--decimal takes "." or ",", not "${text}".`);
 }
 
-function noMappingError(
-  { columns, header }: Table,
-  hasHolders: boolean,
-  [register, path]: readonly [string, string],
-  options: ImportOptions,
-): AttestryError {
-  const missingText = hasHolders ? "not number, holder and share" : "and none called number";
-  const optionTexts = (["parcels", "on", "sheet", "headerRows", "layer", "crs", "encoding"] as const).map((name) =>
-    options[name] === undefined ? "" : ` --${name.replace("headerRows", "header-rows")} ${quotePath(options[name])}`,
-  );
-  const message = `The table has the columns ${columns.join(", ")}, ${missingText}.${header?.mayBeData ? ` ${doubtfulHeaderHint}` : ""} For a proposed mapping, run: attestry register import ${register} ${quotePath(path)}${optionTexts.join("")} --dry-run`;
-  return new AttestryError("USAGE", message);
-}
-
 const warningTexts: Readonly<Record<ImportWarning["code"], string>> = {
   crossed: "its outline crosses itself",
   deceased: "a holder seems to have died, and is imported as written:",
   "doubtful-name": "its names may not be one holder each, and are taken as the mapping says",
   duplicate: "it has the same name and date of birth as",
+  expired: "it is not in force, whatever its status says, because its last day was",
   overlap: "its outline overlaps that of",
   "no-outline": "it has no outline of an area, so it is on no map",
   "no-value": "it has no value for",

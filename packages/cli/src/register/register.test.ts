@@ -96,11 +96,14 @@ test("another table is imported with the column mapping that the dry run propose
   const home = temporaryHome(t);
   writeFileSync(join(home, "gb.csv"), "Blatt;Eigentümer;Anteil;Lage\n8201;Ä. Müller;1/1;Am Bach 3\n");
   writeFileSync(join(home, "more.csv"), "number,holder,share,remark,parcel,area\n8202,C,1/1,Am Bach 4,P82,660\n");
-  assert.deepEqual((await register(home, "import", "land", "more.csv")).leftOut, ["remark"]);
+  assert.match((await register(home, "import", "land", "more.csv")).error.message, /or ignored: remark\./);
+  const { undecided, ...proposal } = (await register(home, "import", "land", "more.csv", "--dry-run")).mapping;
+  writeFileSync(join(home, "more.json"), JSON.stringify({ ...proposal, state: { text: "" }, ignore: undecided }));
+  assert.deepEqual((await register(home, "import", "land", "more.csv", "--mapping", "more.json")).leftOut, ["remark"]);
   assert.deepEqual((await register(home, "show", "land", "8202")).parcels, [{ number: "P82", area: 660 }]);
   const plain = await register(home, "import", "land", "gb.csv");
   assert.equal(plain.error.code, "USAGE");
-  assert.match(plain.error.message, /Blatt, Eigentümer, Anteil, Lage.*--dry-run/);
+  assert.match(plain.error.message, /Nothing was imported.*--dry-run/);
   const { mapping } = await register(home, "import", "land", "gb.csv", "--dry-run");
   assert.deepEqual(mapping, { number: "Blatt", holder: "Eigentümer", share: "Anteil", fields: { address: "Lage" } });
   writeFileSync(join(home, "map.json"), JSON.stringify(mapping));

@@ -3,8 +3,8 @@ import { test } from "node:test";
 import { plan, withAnswers } from "../../test-kit/tables.ts";
 
 async function areaOf(text: string, area?: object): Promise<number | string | undefined> {
-  const mapping = area && { number: "Title No", holder: "Owner", ...area };
-  const { records, refused } = await plan(`Title No,Owner,${text}`, { hasHolders: true, ...(mapping && { mapping }) });
+  const mapping = area && { number: "APN", holder: "Owner", parcel: "APN", ...area };
+  const { records, refused } = await plan(`APN,Owner,${text}`, { hasHolders: true, ...(mapping && { mapping }) });
   return records[0]?.parcels?.[0]?.area ?? withAnswers(refused[0]);
 }
 
@@ -17,7 +17,10 @@ test("an area in columns of larger and smaller units is read whole", async () =>
 
 test("a mapping that names one part of an area is asked about the others", async () => {
   const roll = "Acres,Roods,Perches\n1,Al Ash,2,3,15";
-  assert.match(String(await areaOf(roll, { area: "Acres" })), /"area":\["Acres","Roods","Perches"\]/);
+  assert.match(
+    String(await areaOf(roll, { area: "Acres", keep: ["Roods", "Perches"] })),
+    /"area":\["Acres","Roods","Perches"\]/,
+  );
   assert.equal(await areaOf(roll, { area: "Acres", ignore: ["Roods", "Perches"] }), 8094);
 });
 

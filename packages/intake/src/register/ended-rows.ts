@@ -5,10 +5,8 @@ import type { Table } from "../table/read-table.ts";
 import type { Row } from "../table/split-rows.ts";
 import { headerWordsOf } from "./column-units.ts";
 import type { Mapping } from "./mapping.ts";
+import { createIgnoreAnswer, UnreadableRowError } from "./mapping-question.ts";
 import { holderSourcesOf, joinCellsAt, mappedPositionsOf, positionsOf } from "./row-cells.ts";
-import type { StandingTerms } from "./standing.ts";
-import { createRefusal, type RowRefusalArgs } from "./unmapped-columns.ts";
-import { createEndedStateFinder } from "./unstated-standing.ts";
 
 const voidWords =
   "cancell?ed|void(ed)?|deleted|revoked|annulled|superseded|closed|merged|struck (off|out)|not (used|issued)|unused|spoil(ed|t)|gel(oe|ö)scht|annul[eé]e?|anulad[oa]|cancelad[oa]";
@@ -21,11 +19,7 @@ const paidPattern =
 const remarkHeaderPattern = /\b(remarks?|notes?|comments?|memo|observations?|observaciones|bemerkung(en)?)\b/;
 
 /** Returns a function that says why such a row is refused. A column in the mapping's `ignore` is not asked about. */
-export function createEndedCheck(
-  table: Table,
-  mapping: Mapping,
-  terms?: StandingTerms,
-): (row: Row) => RowRefusalArgs | undefined {
+export function createEndedCheck(table: Table, mapping: Mapping): (row: Row) => UnreadableRowError | undefined {
   const ignoredPositions = positionsOf(table, mapping.ignore);
   const lenderPositions = positionsOf(table, mapping.entryHolder);
   const remarkPositions = table.columns.flatMap((column, position) =>
@@ -42,7 +36,6 @@ export function createEndedCheck(
   ];
   const findVoidName = createCellFinder(positionsOf(table, ...nameSources), voidNamePattern);
   const findVoidRemark = createCellFinder(remarkPositions, voidRemarkPattern);
-  const findEndedState = createEndedStateFinder(table, mapping, terms);
   const findPaidEntry = createCellFinder(
     [...lenderPositions, ...positionsOf(table, mapping.text), ...remarkPositions],
     paidPattern,
@@ -53,15 +46,15 @@ export function createEndedCheck(
     const struckPosition = table.struck
       ?.get(row)
       ?.find((position) => positionsInMapping.includes(position) && cells[position]?.trim());
-    if (struckPosition !== undefined) return [["struck", table.columns[struckPosition]]];
+    if (struckPosition !== undefined) return new UnreadableRowError(["struck", table.columns[struckPosition]]);
     const position =
       findVoidName(cells) ??
       findVoidRemark(cells) ??
-      findEndedState(cells) ??
       (hasLender(joinCellsAt(cells, lenderPositions)) ? findPaidEntry(cells) : undefined);
     if (position === undefined) return undefined;
 
     const column = table.columns[position] ?? "";
-    return createRefusal("ended", column, ["ended", column, cells[position]?.trim() ?? ""]);
+    const question = { code: "ended", about: column, answers: [createIgnoreAnswer(column)] } as const;
+    return new UnreadableRowError(["ended", column, cells[position]?.trim() ?? ""], question);
   };
 }

@@ -1,5 +1,6 @@
 /** Names for the fields that keep a table's other columns. */
 import { isNameField } from "@attestry/core/register";
+import { type Mapping, mappedColumnsOf } from "./mapping.ts";
 
 /** The most characters of a field's name. */
 export const maxFieldNameLength = 64;
@@ -14,4 +15,16 @@ export function fieldNameOf(column: string, isTaken: (name: string) => boolean):
     const stem = visibleName.slice(0, maxFieldNameLength - suffix.length).replace(/\p{Cs}$/u, "");
     if (!isTaken((stem.trim() + suffix).trim())) return (stem.trim() + suffix).trim();
   }
+}
+
+/** Gives each kept column a field that means nothing to the register. A column "address" must not become public. */
+export function withKeptColumns(mapping: Mapping, registerFields: readonly string[]): Mapping {
+  const fields = { ...mapping.fields };
+  const reservedNames = [...registerFields, "name", "address", "place", "outline", "geometry", "area", "care of"];
+  const isTaken = (name: string): boolean => name in fields || reservedNames.includes(name);
+
+  const mappedColumns = mappedColumnsOf({ ...mapping, keep: [], ignore: [] });
+  for (const column of new Set(mapping.keep).difference(new Set(mappedColumns)))
+    fields[fieldNameOf(column, isTaken)] = [column];
+  return { ...mapping, fields };
 }

@@ -11,7 +11,7 @@ export interface HolderColumns {
   readonly share?: readonly string[];
 }
 
-export const holderHeaderWords =
+const holderHeaderWords =
   "owner|ownr|holder|proprietor|eigentuemer(?:in)?|eigentum|inhaber|proprietaire|titulaire|propietario|proprietario|titular|eigenaar|eigandi|agare";
 /** Short words that also occur inside other words. They count only as the whole header, or as its only noun. */
 const shortWords = "own|ow|eigen|party";
@@ -147,9 +147,4 @@ function matchShareHeaders(columns: readonly string[]): HeaderMatch[] {
   return matchHeaders(columns, shareHeaderPattern).filter(
     ({ column, groups }) => groups["word"] !== "" || isPercentHeader(column),
   );
-}
-
-/** Columns that may contain a holder's share, such as PCT or "Interest". */
-export function shareColumnsOf(columns: readonly string[]): string[] {
-  return matchShareHeaders(columns).map(({ column }) => column);
 }

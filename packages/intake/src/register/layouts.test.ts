@@ -132,13 +132,20 @@ test("the user can say that there is no header, and is told to if the header loo
   assert.deepEqual((await plan("#,Name\n1,Al\n#,Name\n2,Bo")).header, { rows: [1], skipped: [] });
 });
 
-test("a filled column without a head is reported as left out, and can be mapped", async () => {
+test("a filled column without a head can be kept, ignored or mapped", async () => {
   for (const file of both("number,name,,,place\n1,Al,Ash,,Deal")) {
-    assert.deepEqual((await plan(file)).leftOut, ["(column C)"]);
+    assert.deepEqual((await plan(file)).records[0]?.fields?.["(column C)"], "Ash");
     const { records } = await plan(file, { mapping: { number: "number", fields: { name: ["name", "(column C)"] } } });
     assert.deepEqual(records[0]?.fields, { name: "Al Ash" });
   }
-  assert.deepEqual((await plan(workbookOf([sheetOf("number,name\n1,Al,twin")]))).leftOut, ["(column C)"]);
+  assert.deepEqual(
+    (
+      await plan(workbookOf([sheetOf("number,name\n1,Al,twin")]), {
+        mapping: { number: "number", fields: { name: "name" } },
+      })
+    ).leftOut,
+    ["(column C)"],
+  );
 });
 
 test("a repeated header, and notes under the table, are no records", async () => {
@@ -231,5 +238,5 @@ test("two merged groups are heads, and a sheet with the columns in one row goes 
 
 test("under two rows of heads, the proposal finds the parcel", async () => {
   const roll = await plan("Title No,Owner,Land,\n,,Parcel,Acres\n1,Al Ash,P1,2", { hasHolders: true });
-  assert.deepEqual(roll.records[0]?.parcels, [{ number: "P1", area: 8094 }]);
+  assert.deepEqual(roll.records[0]?.parcels, [{ number: "P1", area: 8094, statedArea: "2 acres" }]);
 });

@@ -11,12 +11,19 @@ import {
   v,
   wholeNumber,
 } from "@attestry/core/internal/schema";
-import { hasShortYear, isDatePattern } from "../table/cells/date-pattern.ts";
+import { hasShortYear, isDatePattern, isTimeZone } from "../table/cells/date-pattern.ts";
 import { emptyTextsSchema } from "../table/cells/no-value.ts";
 import { dayOrders } from "../table/cells/parse-day.ts";
 import { positionsSchema } from "../table/column-positions.ts";
 import { fieldNameOf, maxFieldNameLength } from "./field-name.ts";
-import { type ColumnSource, doubtfulNameModes, type Mapping, mappingKeys, sourceColumnsOf } from "./mapping.ts";
+import {
+  type ColumnSource,
+  doubtfulNameModes,
+  type Mapping,
+  mappingKeys,
+  sealMeanings,
+  sourceColumnsOf,
+} from "./mapping.ts";
 import type { MappingJson } from "./mapping-question.ts";
 
 const hasMember = (value: unknown, member: string): boolean => Object.hasOwn(Object(value), member);
@@ -40,6 +47,8 @@ const dayMembersSchema = looseObject({
   otherwise: v.exactOptional(textMatching(/./s, 'the name of a field, such as "born as written"')),
   pattern: v.exactOptional(textMatching(isDatePattern, 'a pattern such as "MMDDYYYY" or "MM/DD/YY"')),
   firstYear: v.exactOptional(wholeNumber(1600, 2099)),
+  timeZone: v.exactOptional(textMatching(isTimeZone, 'a time zone such as "America/Chicago"')),
+  asShown: v.exactOptional(v.boolean()),
 });
 const daySourceSchema = v.pipe(
   dayMembersSchema,
@@ -78,8 +87,8 @@ const mappingFileSchema = v.pipe(
     positions: v.exactOptional(positionsSchema),
     decimal: v.exactOptional(v.picklist([".", ","])),
     ...v.entriesFromList(
-      ["jointHolders", "ignore"],
-      v.exactOptional(v.message(columnsSchema, "it must be a list of columns")),
+      ["jointHolders", "keep", "ignore", "undecided"],
+      v.exactOptional(v.message(v.union([columnsSchema, v.array(v.string())]), "it must be a list of columns")),
     ),
     furtherHolders: v.exactOptional(
       v.lazy((value) => (v.is(holdersSchema, value) ? holdersSchema : v.never(holdersMessage))),
@@ -88,6 +97,13 @@ const mappingFileSchema = v.pipe(
     doubtfulNames: v.exactOptional(v.picklist(doubtfulNameModes)),
     states: v.exactOptional(recordSchemaOf(textMatching(/\S/, 'a state, "in force" or "not imported"'))),
     inForce: v.exactOptional(v.message(textsSchema, inForceMessage)),
+    seals: v.exactOptional(
+      v.pipe(
+        recordSchemaOf(v.picklist(sealMeanings)),
+        v.check((seals) => seals["*"] !== "no", '"*" cannot make a record public; list each text that does'),
+      ),
+    ),
+    ranks: v.exactOptional(recordSchemaOf(textMatching(/^[1-9]\d*$/, 'a priority such as "1"'))),
     fields: v.optional(recordSchemaOf(sourceSchema), {}),
   }),
   v.forward(
@@ -99,7 +115,8 @@ const mappingFileSchema = v.pipe(
 /** Parses the text of a mapping file (JSON). @throws USAGE_FILE */
 export function parseMapping(text: string, path: string): Mapping {
   const createError = fileErrorFactory("USAGE_FILE", path, "A dry run without a mapping proposes one.");
-  const { number, ...mapping } = parseSettings(text, mappingFileSchema, createError);
+  // A printed mapping lists the undecided columns only as a reminder.
+  const { number, undecided: _, ...mapping } = parseSettings(text, mappingFileSchema, createError);
   const fallbackFields = Object.values(mapping.fields).flatMap(
     (fieldSource) => ("date" in fieldSource && fieldSource.otherwise) || [],
   );
@@ -127,6 +144,7 @@ export function toMappingJson({
   fields,
   furtherHolders,
   inForce,
+  keep,
   ignore,
   rowPrefix,
   numberPrefix,
@@ -146,6 +164,7 @@ export function toMappingJson({
     ...(numberPrefix !== undefined && { number: [{ text: numberPrefix }, ...sourceColumnsOf(rest.number)] }),
     ...(furtherHolders && { furtherHolders: furtherHolders.map(encodeSources) }),
     ...(inForce && { inForce }),
+    ...(keep && { keep }),
     ...(ignore && { ignore }),
     ...(fields && { fields: encodeSources(fields) }),
   };

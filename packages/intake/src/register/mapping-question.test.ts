@@ -5,14 +5,14 @@ import { encodeStep, isNameField, parseStep } from "@attestry/core/register";
 import * as fc from "fast-check";
 import { runs } from "../../../core/test-kit/runs.ts";
 import { plan } from "../../test-kit/tables.ts";
+import { keptProposalOf } from "../../test-kit/whole.ts";
 import { readTable } from "../table/read-table.ts";
 import { toMappingJson } from "./mapping-file.ts";
 import { applyAnswer, type MappingJson } from "./mapping-question.ts";
-import { chooseMapping } from "./plan-import.ts";
 
 function proposalFor(text: string, hasHolders: boolean, headerRows?: string): MappingJson {
   const table = readTable(new TextEncoder().encode(text), { wanted: [], headerRows });
-  return toMappingJson(chooseMapping(table, undefined, hasHolders).mapping);
+  return toMappingJson(keptProposalOf(table, hasHolders));
 }
 
 test("a couple's cell is asked about, with or without a separator, and the right holders are among the answers", async () => {
@@ -59,11 +59,12 @@ test("every answer settles its question, and no reason quotes JSON", async () =>
     ["APN,Who\n1,Al Ash", true],
     ["APN,OWNER1,OWNER2\n1,Al Ash,Acme LLC", true],
     ["APN,OWNER\n1,Al Ash; Bo Elm", true],
-    ["APN,OWNER,SPOUSE,PCT,Mortgage\n1,Al Ash,Bo Elm,,\n2,Cy Oak,,50,\n3,Di Fir,,,Kent Bank", true],
-    ["APN,OWNER,Role,Remarks\n1,Al Ash,Seller,\n2,Bo Elm,,Canceled", true],
+    ["APN,OWNER,Remarks\n2,Bo Elm,Canceled", true],
     ["APN,OWNER,AREA\n1,Al Ash,1000", true],
     ["APN,OWNER,Acres\n1,Al Ash,1.234", true],
-    ["APN,OWNER,Acres,Roods\n1,Al Ash,2,3", true, { area: "Acres" }],
+    ["APN,OWNER,Acres,Roods\n1,Al Ash,2,3", true, { area: "Acres", keep: ["Roods"] }],
+    ["APN,OWNER,Lender,Pos\n1,Al Ash,Kent Bank,First", true, { rank: "Pos" }],
+    ["APN,OWNER,ST\n1,Al Ash,RET", true, { state: "ST" }],
     ["APN,OWNER,Lender,Amount\n1,Al Ash,Kent Bank,80000", true],
     ["number,name,born\n1,Al,01/02/1990", false],
     ["number,name,born\n1,Al,1990-02-01\n2,Bo,?? May 1801", false],
@@ -83,7 +84,7 @@ test("every answer settles its question, and no reason quotes JSON", async () =>
       }
     }
   }
-  assert.equal(asked.size, 14, [...asked].join());
+  assert.equal(asked.size, 12, [...asked].join());
 });
 
 test("numbers can have a prefix", async () => {
@@ -99,19 +100,31 @@ test("whatever the heads are, the proposal is a valid mapping, keeps each value,
     fc.string({ minLength: 1, maxLength: 3 }).map((end) => long + end),
     fc.constantFrom("__proto__", "constructor", "(party)", "a\nb", "a b", "\u200b", "😀".repeat(40), "Note", "note"),
   );
-  const property = fc.property(fc.array(head, { maxLength: 6 }), fc.boolean(), async (heads, hasHolders) => {
-    const cells = heads.map((_, at) => `v${at}`);
-    const text = `number,Owner,${heads.map(encodeCell).join()}\n1,Al Ash,${cells.join()}`;
-    const mapping = proposalFor(text, hasHolders, "1");
-    const { records, refused, leftOut } = await plan(text, { mapping, hasHolders, headerRows: "1" });
-    fc.pre(!refused.some(({ why, question }) => question !== undefined || why.includes("more cells")));
-    const fields = Object.entries(records[0]?.fields ?? {}).filter(([, value]) => cells.includes(value));
-    assert.deepEqual([refused, fields.length + leftOut.length], [[], heads.length]);
-    assert.ok(!fields.some(([field]) => isNameField(field)));
-    const hash = "0".repeat(64);
-    const change = fields.map(([field]) => ({ verb: "set" as const, field, digest: hash }));
-    const about = { register: "r", rules: hash, record: "1", version: 0, name: "take-over", applicant: hash };
-    parseStep(encodeStep({ ...about, change, instruments: [], at: { number: 1, time: 1 } }));
-  });
+  const property = fc.property(
+    fc.uniqueArray(head, {
+      maxLength: 6,
+      selector: (one) =>
+        one
+          .replace(/[\p{C}\s]+/gu, " ")
+          .trim()
+          .toLowerCase(),
+    }),
+    fc.boolean(),
+    async (heads, hasHolders) => {
+      const cells = heads.map((_, at) => `v${at}`);
+      const text = `number,Owner,${heads.map(encodeCell).join()}\n1,Al Ash,${cells.join()}`;
+      const mapping = proposalFor(text, hasHolders, "1");
+      fc.pre(!hasHolders || mapping["holder"] === "Owner");
+      const { records, refused, leftOut } = await plan(text, { mapping, hasHolders, headerRows: "1" });
+      fc.pre(!refused.some(({ why, question }) => question !== undefined || why.includes("more cells")));
+      const fields = Object.entries(records[0]?.fields ?? {}).filter(([, value]) => cells.includes(value));
+      assert.deepEqual([refused, fields.length + leftOut.length], [[], heads.length]);
+      assert.ok(!fields.some(([field]) => isNameField(field)));
+      const hash = "0".repeat(64);
+      const change = fields.map(([field]) => ({ verb: "set" as const, field, digest: hash }));
+      const about = { register: "r", rules: hash, record: "1", version: 0, name: "take-over", applicant: hash };
+      parseStep(encodeStep({ ...about, change, instruments: [], at: { number: 1, time: 1 } }));
+    },
+  );
   await fc.assert(property, { numRuns: runs(600) });
 });

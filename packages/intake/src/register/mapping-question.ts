@@ -6,10 +6,8 @@ export type MappingJson = Readonly<Record<string, unknown>>;
 
 /** How a column's values are written. `date`: what becomes of those that are no date. */
 type FormatSettingCode = "unit" | "currency" | "order" | "mark" | "date";
-/** What a column outside the mapping may say. */
-type UnmappedColumnCode = "further-holder" | "share" | "lender" | "role" | "ended" | "sealed";
-/** Which columns decide a record's standing, and what a text of the state's column means. */
-type StandingCode = "state" | "end-date" | "meaning";
+/** What a text means in the column of the status, the seal or the priority. */
+type StandingCode = "state" | "seal" | "rank";
 
 export interface MappingAnswer {
   readonly code:
@@ -22,9 +20,8 @@ export interface MappingAnswer {
     | "yes"
     | "ignore"
     | "pattern"
-    | "no-state"
-    | "no-end-date"
-    | "meaning"
+    | "days"
+    | StandingCode
     | FormatSettingCode;
   /** What the answer's words name: holders, columns, a unit. */
   readonly names: readonly string[];
@@ -32,8 +29,8 @@ export interface MappingAnswer {
 }
 
 export interface MappingQuestion {
-  readonly code: "names" | "number" | "holder" | "area-parts" | StandingCode | UnmappedColumnCode | FormatSettingCode;
-  /** The column that is asked about; for `names`, the row's names as written; for `meaning`, the cell's text. */
+  readonly code: "names" | "number" | "holder" | "area-parts" | "ended" | StandingCode | FormatSettingCode;
+  /** The column that is asked about; for `names`, the row's names as written; for a `StandingCode`, the cell's text. */
   readonly about: string;
   readonly answers: readonly MappingAnswer[];
 }
@@ -59,20 +56,17 @@ export const createAnswer = (code: MappingAnswer["code"], mapping: MappingJson, 
 export const createIgnoreAnswer = (...columns: string[]): MappingAnswer =>
   createAnswer("ignore", { ignore: columns }, ...columns);
 
-/** The mapping with an answer. Other answers stay, but a column that gets a meaning is no longer kept as a field. */
+/** The mapping with an answer. Other answers stay, but a column that gets a meaning is no longer kept as text. */
 export function applyAnswer(mapping: MappingJson, { mapping: change }: Pick<MappingAnswer, "mapping">): MappingJson {
-  const mergeMember = (member: string): object => ({ ...Object(mapping[member]), ...Object(change[member]) });
-  const changedFields: MappingJson = Object(change["fields"]);
-  const claimedColumns = [...Object.values(change), ...Object.values(changedFields)];
-  const fields = Object.entries(mergeMember("fields")).filter(
-    ([name, source]) => name in changedFields || !claimedColumns.includes(source.date ?? source),
-  );
-  const ignore = [mapping["ignore"] ?? [], change["ignore"] ?? []].flat();
-  const mergedMembers = {
-    fields: Object.fromEntries(fields),
-    names: mergeMember("names"),
-    ...("states" in change && { states: mergeMember("states") }),
-    ...(ignore.length > 0 && { ignore }),
+  const mergedMembers = ["fields", "names", "states", "seals", "ranks"]
+    .filter((member) => member in change)
+    .map((member) => [member, { ...Object(mapping[member]), ...Object(change[member]) }]);
+  const claimedColumns = Object.values(change);
+  return {
+    ...mapping,
+    ...change,
+    ...Object.fromEntries(mergedMembers),
+    keep: [mapping["keep"] ?? []].flat().filter((column) => !claimedColumns.includes(column)),
+    ignore: [mapping["ignore"] ?? [], change["ignore"] ?? []].flat(),
   };
-  return { ...mapping, ...change, ...mergedMembers };
 }

@@ -1,12 +1,9 @@
-/** Column mappings, and the functions that read a row's values according to a mapping. */
+/** A mapping says what each column of a table contains. */
 
-import { decodeCsvCell } from "@attestry/core/internal/cell";
 import type { EmptyTexts } from "../table/cells/no-value.ts";
 import type { DayOrder } from "../table/cells/parse-day.ts";
 import type { ColumnPositions } from "../table/column-positions.ts";
 import type { Table } from "../table/read-table.ts";
-import { requireColumnIndex } from "./column-index.ts";
-import { createDayReader } from "./day-reader.ts";
 import { createAnswer, type MappingJson, type MappingQuestion } from "./mapping-question.ts";
 import type { DecimalMark } from "./parse-number.ts";
 
@@ -22,6 +19,10 @@ export interface DaySource {
   readonly pattern?: string;
   /** A year of two digits lies in the hundred years that begin with this one. */
   readonly firstYear?: number;
+  /** For a map whose dates are milliseconds: "America/Chicago". */
+  readonly timeZone?: string;
+  /** Confirms days that may stand for something else, such as a year that was typed into a date column. */
+  readonly asShown?: boolean;
   /** If a cell is not a date, such as "?? Mar 1789", its text is stored in this field. Applies only in `fields`. */
   readonly otherwise?: string;
 }
@@ -41,6 +42,9 @@ export const unansweredPlaceholder = "?";
 export const inForceMeaning = "in force";
 export const notImportedMeaning = "not imported";
 
+/** What `seals` may say of a text: the record is public, only its number is, or nothing is. */
+export const sealMeanings = ["no", "content", "existence"] as const;
+
 export interface Mapping {
   readonly number: ColumnSource;
   /**
@@ -56,6 +60,8 @@ export interface Mapping {
   readonly states?: Readonly<Record<string, string>>;
   /** The texts of `state` that mean "in force". Rows with a text that is neither here nor in `states` are refused. */
   readonly inForce?: readonly string[];
+  /** What the texts mean in the column of the field that hides a record. */
+  readonly seals?: Readonly<Record<string, (typeof sealMeanings)[number]>>;
   readonly holder?: ColumnSource;
   /** Columns with further holders in the same row. All hold the row's share jointly. */
   readonly jointHolders?: readonly string[];
@@ -91,13 +97,19 @@ export interface Mapping {
   readonly currency?: ColumnSource;
   readonly until?: ColumnSource;
   readonly text?: ColumnSource;
-  /** Other columns to keep, by field name. */
+  /** An entry's priority: a number, or the day of its recording. With an empty constant text, the rows' order decides. */
+  readonly rank?: ColumnSource;
+  /** The numbers that other texts of `rank` mean, such as "First". */
+  readonly ranks?: Readonly<Record<string, string>>;
+  /** The columns of the record's fields, by field name. */
   readonly fields?: Readonly<Record<string, ColumnSource>>;
   /** What counts as no value in each column. */
   readonly empty?: EmptyTexts;
   /** For a text with fixed widths. */
   readonly positions?: ColumnPositions;
-  /** Columns that are left out on purpose, so that the import does not ask about them. */
+  /** Columns that mean nothing to the register, and are kept as text under their headings. */
+  readonly keep?: readonly string[];
+  /** Columns that are left out on purpose. */
   readonly ignore?: readonly string[];
   /** Whether `export` wrote the table; its rows need not have a holder. */
   readonly isOwn?: boolean;
@@ -124,6 +136,8 @@ export const mappingKeys = [
   "currency",
   "until",
   "text",
+  "rank",
+  "keep",
   "ignore",
 ] as const;
 
@@ -160,25 +174,4 @@ export function createColumnQuestion({ columns }: Table, code: "number" | "holde
     about: "",
     answers: code === "number" ? [...columnAnswers, createAnswer("rows", { number: { row: "OLD-" } })] : columnAnswers,
   };
-}
-
-/**
- * Returns a function that reads a row's text for a source, or throws `UnreadableRowError`.
- * @throws USAGE for a column that the table does not have
- */
-export function createCellReader(
-  table: Table,
-  source: ColumnSource | undefined,
-  toPatch?: ToMappingPatch,
-): CellReader | undefined {
-  if (source === undefined) return undefined;
-  if ("text" in source) return () => source.text;
-  if ("date" in source) return createDayReader(table, source, toPatch);
-  const positions = source.map((name) => requireColumnIndex(table, name));
-  const decode = table.separator === undefined ? (cell: string) => cell : decodeCsvCell;
-  return (cells) =>
-    positions
-      .map((index) => decode(cells[index]?.trim() ?? ""))
-      .filter((text) => text !== "")
-      .join(" ");
 }

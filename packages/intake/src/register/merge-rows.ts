@@ -1,8 +1,10 @@
 /** Merges the rows with the same record number. Repeated values count once, and contradictory rows are refused. */
 
-import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
+import type { OldHolder, OldRecord } from "@attestry/core/client";
+import { formatParcelArea } from "@attestry/core/internal/area";
 import type { Reason } from "../words/reason.ts";
 import { UnreadableRowError } from "./mapping-question.ts";
+import { orderEntries, type RankedEntry } from "./order-entries.ts";
 
 type Parcel = NonNullable<OldRecord["parcels"]>[number];
 
@@ -16,7 +18,7 @@ export interface ParsedRow {
   /** Whether the names were ambiguous, and were read as the mapping's `doubtfulNames` says. */
   readonly wasInDoubt: boolean;
   readonly parcel: Parcel | undefined;
-  readonly entry: OldEntry | undefined;
+  readonly entry: RankedEntry | undefined;
   readonly fields: Readonly<Record<string, string>>;
 }
 
@@ -48,7 +50,7 @@ export function mergeRows(
       ...(state !== undefined && { state }),
       holders: distinctHolderRows.flatMap(({ holders }) => holders),
       ...(parcels.length > 0 && { parcels }),
-      ...(entries.length > 0 && { entries }),
+      ...(entries.length > 0 && { entries: orderEntries(entries) }),
       ...(Object.keys(fields).length > 0 && { fields }),
     };
   } catch (error) {
@@ -80,8 +82,9 @@ function agreedValueOf<T>(
 function mergeParcels(rows: readonly ParsedRow[]): Parcel[] {
   return [...Map.groupBy(rows, ({ parcel }) => parcel?.number)].flatMap(([number, parcelRows]) => {
     if (number === undefined) return [];
-    const area = agreedValueOf(parcelRows, ["its-area", number], ({ parcel }) => parcel?.area);
-    return { number, ...(area !== undefined && { area }) };
+    const areaOf = ({ parcel }: ParsedRow): string | undefined => parcel && formatParcelArea(parcel, "en");
+    const area = agreedValueOf(parcelRows, ["its-area", number], areaOf);
+    return parcelRows.find((row) => areaOf(row) === area)?.parcel ?? [];
   });
 }
 
@@ -96,7 +99,7 @@ function mergeFields(rows: readonly ParsedRow[]): Readonly<Record<string, string
 const holderNamesOf = ({ holders }: ParsedRow): string => holders.map(({ name, key }) => `${name} ${key}`).join();
 
 /** The title's distinct entries. Tables repeat a title's mortgage on the row of each holder and parcel. */
-function mergeEntries(rows: readonly ParsedRow[]): OldEntry[] {
+function mergeEntries(rows: readonly ParsedRow[]): RankedEntry[] {
   const allHolderNames = new Set(rows.map(holderNamesOf));
   const entryRows = rows.filter(({ entry }) => entry !== undefined);
   const groups = [...Map.groupBy(entryRows, ({ entry }) => JSON.stringify(entry)).values()];
@@ -108,7 +111,7 @@ function mergeEntries(rows: readonly ParsedRow[]): OldEntry[] {
     const hasDuplicateRow =
       new Set(groupRows.map((groupRow) => `${holderNamesOf(groupRow)} ${groupRow.parcel?.number}`)).size <
       groupRows.length;
-    if (otherRows[0] === undefined || (isRepeated && !hasDuplicateRow)) return entry as OldEntry;
+    if (otherRows[0] === undefined || (isRepeated && !hasDuplicateRow)) return entry as RankedEntry;
     throw new UnreadableRowError(["same-entry", row, otherRows[0].row, entry?.kind]);
   });
 }
@@ -123,7 +126,7 @@ function checkDistinct(groups: readonly (readonly ParsedRow[])[]): void {
     const [firstRow, otherRow] = [rows[0], otherRows[0]] as [ParsedRow, ParsedRow];
     const a = firstRow.entry;
     const b = otherRow.entry;
-    const haveSameDetails = (["key", "amount", "currency", "until"] as const).every(
+    const haveSameDetails = (["key", "amount", "currency", "until", "rank"] as const).every(
       (detail) => a?.[detail] === undefined || b?.[detail] === undefined || a[detail] === b[detail],
     );
     if (!haveSameDetails) return false;

@@ -3,10 +3,10 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withAnswers } from "../../test-kit/tables.ts";
-import { type Worded, wholePlan } from "../../test-kit/whole.ts";
+import { keptProposalOf, type Worded, wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/read-table.ts";
 import { parseMapping, toMappingJson } from "./mapping-file.ts";
-import { chooseMapping, type ImportPlan } from "./plan-import.ts";
+import type { ImportPlan } from "./plan-import.ts";
 
 /**
  * Plans an import as a user of the command would: saves the dry run's mapping, adds these lines to it, and reads it
@@ -14,7 +14,7 @@ import { chooseMapping, type ImportPlan } from "./plan-import.ts";
  */
 async function plan(text: string, lines = "", hasHolders = true): Promise<Worded<ImportPlan>> {
   const table = readTable(new TextEncoder().encode(text), { wanted: [] });
-  const { mapping } = chooseMapping(table, undefined, hasHolders);
+  const mapping = keptProposalOf(table, hasHolders);
   const saved = JSON.stringify({ ...toMappingJson(mapping), ...JSON.parse(`{${lines}}`) });
   return wholePlan({ table, unowned: [] }, parseMapping(saved, "saved"), { hasHolders });
 }
@@ -55,9 +55,8 @@ test("holders are found under the column headers that offices use, and no other 
   }
 });
 
-test("a holder's column whose number is out of sequence raises a question", async () => {
-  const why = await holdersOf("Year,Owner,Year6,Owner7", "2023,Al Ash,2022,Bo Elm");
-  assert.match(why, /"Owner7" names a further holder.*"ignore"/);
+test("a holder's column whose number is out of sequence is not proposed", async () => {
+  assert.equal(await holdersOf("Year,Owner,Year6,Owner7", "2023,Al Ash,2022,Bo Elm"), "Al Ash 1/1");
 });
 
 test("holders in one row get their own shares", async () => {
@@ -67,26 +66,6 @@ test("holders in one row get their own shares", async () => {
   assert.equal(await holdersOf("Owner 1,Owner 1 %,Owner 2,Owner 2 %", "Al Ash,100,,0"), "Al Ash 1/1");
   assert.match(await holdersOf("OWNER1,PCT1,OWNER2,PCT2", "Al Ash,75,,25"), /the share 25 % has no holder/);
   assert.equal(await holdersOf("OWNER,Zähler,Nenner", "Al Ash,1,2"), "Al Ash 1/2");
-});
-
-test("the import asks about a column that may name a holder or a share, and the mapping line that it suggests works", async () => {
-  for (const [text, expected] of [
-    ["APN,OWNER,SPOUSE\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
-    ["APN,OWNER,NAME2\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
-    ["APN,OWNER,Spouse First Name,Spouse Last Name\n1,Al Ash,Bo,Birch", "Al Ash 1/2,Bo Birch 1/2"],
-    ["number,holder,share,Mortgage\n1,Al Ash,1,Kent Bank", "Al Ash 1/1"],
-    ["APN,OWNER,OWNER_EXT\n1,Al Ash,Bo Birch", "Al Ash 1/2,Bo Birch 1/2"],
-    ["APN,OWNER,Puoliso\n1,Al Ash,Bo Ash", "Al Ash 1/2,Bo Ash 1/2"],
-    ["APN,OWNER,PCT\n1,Al Ash,75\n1,Bo Ash,25", "Al Ash 3/4,Bo Ash 1/4"],
-    ["number,holder,share,holder2,share2\n1,Al Ash,3/4,Bo Ash,1/4", "Al Ash 3/4,Bo Ash 1/4"],
-  ] as const) {
-    const { why, question } = (await plan(text)).refused[0] ?? assert.fail(text);
-    const [yes, no] = question?.answers.map(({ mapping }) => JSON.stringify(mapping).slice(1, -1)) ?? [];
-    const [answered] = (await plan(text, yes)).records;
-    assert.equal(answered?.record.holders.map(({ name, share }) => `${name} ${share.join("/")}`).join(), expected);
-    assert.notEqual((await plan(text, no)).refused[0]?.why, why);
-  }
-  assert.equal(await holdersOf("OWNER,MAIL_NAME,GRANTOR", "Al Ash,Bo Ash,Cy Ash"), "Al Ash 1/1");
 });
 
 test("a care-of line becomes a field, not a holder", async () => {
@@ -193,14 +172,7 @@ test("an area's unit is taken from the header, a unit column or the outlines, an
   assert.match(await whyOf("APN;OWNER;Acres\n1;Al;0.5\n2;Bo;12,5"), /not a number with the decimal mark "\."/);
 });
 
-test("a former owner, a discharged loan or a status outside inForce is not imported", async () => {
-  for (const [head, live, ended] of [
-    ["Lender,Discharged", "Kent Bank,", "Kent Bank,2019-01-01"],
-    ["Role", "Joint tenant", "Former owner"],
-  ] as const) {
-    const { records, refused } = await plan(`APN,OWNER,${head}\n1,Al,${live}\n2,Bo,${ended}`);
-    assert.deepEqual([records.length, refused.map(({ row }) => row)], [1, [3]], head);
-  }
+test("a status outside inForce is not imported", async () => {
   const coded = await plan("APN,OWNER,ST\n1,Al,1\n2,Bo,9", '"state": "ST", "inForce": ["1"]');
   assert.deepEqual([coded.records.map(({ record }) => record.state), coded.refused[0]?.row], [[undefined], 3]);
 });
@@ -241,11 +213,6 @@ test("imported births get complete names and valid dates", async () => {
   assert.match(dates.notes.join(), /1900-01-01.*: 6\./);
   const times = await births("number,entered\n1,2008-02-20\n2,2008-02-21 11:03:19");
   assert.equal(times.records[1]?.record.fields?.["entered"], "2008-02-21 11:03:19");
-  const unknown = await births("number,entered\n1,25.03.2020\n2,unknown\n3,unknown");
-  assert.deepEqual(
-    unknown.records.map(({ record }) => record.fields),
-    [{ entered: "2020-03-25" }],
-  );
 });
 
 test("a wrong line in a mapping is refused with an example", () => {

@@ -2,20 +2,19 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { decodeCsvCell, encodeCell } from "@attestry/core/internal/cell";
-import { gatherRecords } from "../../test-kit/whole.ts";
+import { gatherRecords, keptProposalOf } from "../../test-kit/whole.ts";
 import { inferDayOrder, parseDay } from "../table/cells/parse-day.ts";
 import { readTable } from "../table/read-table.ts";
 import { formatReason } from "../words/reason.ts";
-import { inferDecimalMark, parseArea } from "./parse-number.ts";
-import { findDefaultMapping, proposeMapping } from "./propose-mapping.ts";
+import { inferDecimalMark, parseAreaCell } from "./parse-number.ts";
 import type { GatherOptions } from "./row-reader.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
 
 test("an area is converted to square meters from any unit and with any decimal mark", () => {
   const area = (text: string, column = [text]): unknown => {
-    const read = parseArea(text, inferDecimalMark(column));
-    return typeof read === "object" ? formatReason(read.reason).replace(/^its area /, "") : read;
+    const read = parseAreaCell(text, inferDecimalMark(column));
+    return "reason" in read ? formatReason(read.reason).replace(/^its area /, "") : read.area;
   };
   for (const [text, squareMetres] of [
     ["9893", 9893],
@@ -40,15 +39,15 @@ test("an area is converted to square meters from any unit and with any decimal m
 
 test("an area column is proposed with a question about its unit, and not at all if a GIS computed it", () => {
   const table = tableOf("PARCEL_NUM,DEED_AREA,DEED_AREA_UNIT,Shape_STArea\n02-022-003,0.72,AC,26636.07\n");
-  const { area, areaUnit } = proposeMapping(table);
+  const { area, areaUnit } = keptProposalOf(table);
   assert.deepEqual([area, areaUnit], [["DEED_AREA"], { text: "?" }]);
-  assert.equal(proposeMapping(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
+  assert.equal(keptProposalOf(tableOf("PARCEL_NUM,Shape_STArea\n02-022-003,26636.07\n")).area, undefined);
 });
 
 test("a unit in a column's header applies to its numbers", () => {
   const read = (text: string, more: object = {}) => {
     const table = tableOf(text);
-    const { records, refused } = gatherRecords(table, { ...proposeMapping(table), ...more });
+    const { records, refused } = gatherRecords(table, { ...keptProposalOf(table), ...more });
     assert.deepEqual(refused, []);
     return records.map(({ record }) => [record.holders.map(({ share }) => share.join("/")), record.parcels?.[0]?.area]);
   };
@@ -58,19 +57,21 @@ test("a unit in a column's header applies to its numbers", () => {
     [["99/100", "1/100"], 2914],
     [["1/1"], 50],
   ]);
-  assert.deepEqual(read("Nr;Name;Anteil %;Fläche (ha)\n1;Ana;0,5;1,5\n1;Ben;0,5;1,5\n"), [[["1/2", "1/2"], 15_000]]);
-  assert.deepEqual(read("no,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
+  assert.deepEqual(read("Flurstück;Name;Anteil %;Fläche (ha)\n1;Ana;0,5;1,5\n1;Ben;0,5;1,5\n"), [
+    [["1/2", "1/2"], 15_000],
+  ]);
+  assert.deepEqual(read("apn,owner,LotSqFt\n1,Ana,1000\n", { area: ["LotSqFt"] }), [[["1/1"], 93]]);
 });
 
 test("a title's number column is preferred to a parcel's, and a column with only a similar name is not proposed", () => {
-  const { number, parcel } = proposeMapping(
+  const { number, parcel } = keptProposalOf(
     tableOf("Hausnummer;Nummer;Eigentümer;Flurstück;Fläche\n3;4711;A;P1;600\n"),
   );
   assert.deepEqual([number, parcel], [["Nummer"], ["Flurstück"]]);
-  const land = proposeMapping(tableOf("Hausnummer;Flurstücksnummer (alt);Parcel type\n3;P1;garden\n"));
-  assert.deepEqual([land.number, land.parcel], [[], undefined]);
+  const land = keptProposalOf(tableOf("Hausnummer;Flurstücksnummer (alt);Parcel type\n3;P1;garden\n"));
+  assert.deepEqual([land.number, land.parcel], [[], { text: "" }]);
   const none = tableOf("vorname;anzahl\nMarie;34\n");
-  assert.match(gatherRecords(none, proposeMapping(none)).refused[0]?.why ?? "", /no column is mapped to the number/);
+  assert.match(gatherRecords(none, keptProposalOf(none)).refused[0]?.why ?? "", /no column is mapped to the number/);
 });
 
 test("dates are stored in one format, and an ambiguous order of day and month is not guessed", () => {
@@ -85,7 +86,7 @@ test("dates are stored in one format, and an ambiguous order of day and month is
     ["month-day-year", undefined],
   );
   const births = tableOf("number;Name;Date of birth\n1;Ana;01/02/2007\n");
-  const { refused } = gatherRecords(births, proposeMapping(births, false), { hasHolders: false });
+  const { refused } = gatherRecords(births, keptProposalOf(births, false), { hasHolders: false });
   assert.match(refused[0]?.why ?? "", /day or the month comes first in 01\/02\/2007/);
 });
 
@@ -102,7 +103,7 @@ test("a table of births has a record in each row, with the fields that its rules
   const table = tableOf(
     "Reg-Nr;Vorname;Name;Geburtsdatum;Geburtsort\nB1;Ana;Díaz;01.05.2007;Bern\nB1;Eva;Díaz;02.05.2007;Bern\nB2;Max;Roth;;Thun\n",
   );
-  const mapping = proposeMapping(table, false);
+  const mapping = keptProposalOf(table, false);
   const { records, refused } = gatherRecords(table, mapping, { hasHolders: false });
   assert.deepEqual(
     refused.map(({ row, why }) => [row, why]),
@@ -118,7 +119,7 @@ test("a table of births has a record in each row, with the fields that its rules
 });
 
 test("control characters in a cell are removed from names, and a number that a spreadsheet shortened is refused", () => {
-  const table = tableOf('no,who\n1,"\u001b[32mAna\u001b[0m\nMüller\u0000"\n1.2E+15,B\n');
+  const table = tableOf('no,who\n1,"\u001b[32mAna\u001b[0m Müller\u0000"\n1.2E+15,B\n');
   const { records, refused } = gatherRecords(table, { number: ["no"], holder: ["who"] });
   assert.equal(records[0]?.record.holders[0]?.name, "Ana Müller");
   assert.match(refused[0]?.why ?? "", /a spreadsheet has shortened its number/);
@@ -136,7 +137,7 @@ test("an encoded cell never runs as a formula, and decodes to the original text"
 /** Reads the table with the mapping that a dry run would use. Returns the records, and why rows were refused. */
 function gather(text: string, options: GatherOptions = {}) {
   const [table, hasHolders] = [tableOf(text), options.hasHolders ?? true];
-  const mapping = findDefaultMapping(table, hasHolders) ?? proposeMapping(table, hasHolders);
+  const mapping = keptProposalOf(table, hasHolders);
   const { records, refused } = gatherRecords(table, mapping, options);
   return { records: records.map(({ record }) => record), whys: refused.map(({ row, why }) => `${row}: ${why}`) };
 }
@@ -172,8 +173,7 @@ test("a row that could be misread is refused with its cause", () => {
   const cases: [string, RegExp, GatherOptions?][] = [
     ["number,share,holder\n1,1,Ana\n2,1,Eva\n3,1,Brook, Ben", /^4: it has more cells/],
     ["number,holder,share,place\n1,Ana,1,\n2,Eva,1,\n3,Brook, Ben,1,", /^4: it has more cells/],
-    ["number,holder,share,Co-holder\n1,Ana,1,Ben", /^2: "Co-holder" names a further holder/],
-    ["number,holder,share,parcel,area\n1,Al,1/2,P,500\n1,Cy,1/2,P,5000", /"500" in row 2, and "5000" in row 3/],
+    ["number,holder,share,parcel,area\n1,Al,1/2,P,500\n1,Cy,1/2,P,5000", /"500 m²" in row 2, and "5,000 m²" in row 3/],
     ["number,holder,share,address\n1,Al,1/2,Mill Lane\n1,Cy,1/2,High St", /its address is "Mill Lane" in row 2/],
     [
       "number,holder,share,lender\n1,Al,1/3,Bank\n1,Bo,1/3,Bank\n1,Cy,1/3,",
@@ -186,13 +186,11 @@ test("a row that could be misread is refused with its cause", () => {
     ["number,name\nY1,Al\n(4 rows affected),", /^3: it is a footer/, { hasHolders: false }],
     ["number,name\nY1,Al\nTotal 2020,", /^3: it is a footer/, { hasHolders: false }],
     ["number,name\nY1,Al\nnumber,name", /^3: it repeats the heads/, { hasHolders: false }],
-    ["number,holder,share,lender,lender2\n1,Al,1,A Bank,B Bank", /^2: "lender2" names the holder of a further entry/],
     ["number,holder,share\n1,NULL,1", /^2: it has no holder/],
     ["number,holder,share\n1,#REF!,1", /^2: it has the spreadsheet's error #REF!/],
     ["number,holder,share,entry,amount\n1,Al,1,,9 EUR", /but not its kind/],
     ["number,name\nY1,Al\nTotal,1", /^3: it is a row of totals/, { hasHolders: false }],
     ["number,dob\n1,25/03/2020\n2,unknown\n3,43894", /^3: its dob "unknown" is not a date/, { hasHolders: false }],
-    ["number,entered\n1,25.03.2020\n2,unknown", /^3: its entered "unknown" is not a date/, { hasHolders: false }],
   ];
   for (const [text, why, options] of cases) assert.match(gather(text, options).whys[0] ?? "imported", why, text);
   assert.throws(() => gather("number,holder,share,holder\n1,Ana,1,Ben"), /two columns "holder"/);
@@ -207,7 +205,7 @@ test("a row that could be misread is refused with its cause", () => {
 
 function recordsIn(text: string, hasHolders = true, more: object = {}) {
   const table = tableOf(text);
-  const { records, refused } = gatherRecords(table, { ...proposeMapping(table, hasHolders), ...more }, { hasHolders });
+  const { records, refused } = gatherRecords(table, { ...keptProposalOf(table, hasHolders), ...more }, { hasHolders });
   assert.deepEqual(refused, []);
   return records.map(({ record }) => record);
 }
@@ -226,7 +224,7 @@ test("an assessor's columns are proposed as the number, the whole name and the l
   const [title] = recordsIn(county);
   assert.deepEqual([title?.number, title?.holders[0]?.name], ["101_1", "Al Ash"]);
   assert.deepEqual(title?.fields, { LOC: "M", OWN_ADDR: "PO Box 7", address: "1 Mill St", LS_DATE: "19930516" });
-  assert.deepEqual(recordsIn(county, true, { fields: { sold: { date: "LS_DATE" } } })[0]?.fields, {
+  assert.deepEqual(recordsIn(county, true, { keep: [], fields: { sold: { date: "LS_DATE" } } })[0]?.fields, {
     sold: "1993-05-16",
   });
   assert.deepEqual(recordsIn("Reg No,Surname,Forenames\n1,Ash,Al Bo", false)[0]?.fields, { name: "Al Bo Ash" });

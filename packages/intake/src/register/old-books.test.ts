@@ -2,15 +2,14 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { withAnswers } from "../../test-kit/tables.ts";
-import { type Worded, wholePlan } from "../../test-kit/whole.ts";
+import { keptProposalOf, type Worded, wholePlan } from "../../test-kit/whole.ts";
 import { readTable } from "../table/read-table.ts";
 import type { Mapping } from "./mapping.ts";
 import { parseMapping, toMappingJson } from "./mapping-file.ts";
-import { chooseMapping, type ImportPlan } from "./plan-import.ts";
+import type { ImportPlan } from "./plan-import.ts";
 
 const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
-const proposed = (text: string, hasHolders: boolean): Mapping =>
-  chooseMapping(tableOf(text), undefined, hasHolders).mapping;
+const proposed = (text: string, hasHolders: boolean): Mapping => keptProposalOf(tableOf(text), hasHolders);
 
 /** Plans an import with the dry run's mapping, in which `changes` replace some members. */
 function plan(text: string, hasHolders: boolean, changes?: object): Promise<Worded<ImportPlan>> {
@@ -50,24 +49,6 @@ test("a life tenant does not silently become the sole owner", async () => {
   assert.equal(await refusalOf("NEW LIFE CHURCH"), "imported");
 });
 
-test("a name listed only for the mail or as a buyer on contract does not silently become a holder", async () => {
-  const rows = [
-    "1-1,7,Deed,Al Ash,Deed,Bo Ash",
-    "1-2,8,Deed,Al Ash,Mail To,Cy Elm",
-    "1-3,9,Contract,Di Oak,Deed,Al Ash",
-  ];
-  const heads = "Parcel,Item Number,Name Type 1,Name 1,Name Type 2,Name 2";
-  const { records, refused } = await plan([heads, ...rows].join("\n"), true);
-  assert.deepEqual(
-    records.map(({ record }) => record.number),
-    ["1-1"],
-  );
-  assert.deepEqual(
-    refused.map(({ why }) => /which may be no holder/.test(why)),
-    [true, true],
-  );
-});
-
 test("a city's roll may be numbered by block and lot, and 20X100 is no area", async () => {
   const roll =
     "Block,Lot,Address,Dir,House,Lot Size,Owner\n0101,007,ELM ST,S,12,20X100,Al Ash\n0101,008,ELM ST,,14,19-3X90,Bo Ash";
@@ -82,7 +63,7 @@ test("a date or a page of the book is never proposed as a birth's number", () =>
   const heads = "Orden,Folio inicial,Nombre del bautizado (a),Fecha Nacimiento aaaa-mm-dd / número de días";
   const rows = Array.from({ length: 20 }, (_, at) => `${at === 7 ? "" : at + 1},3r,Ana,1801-02-${10 + (at % 18)}`);
   const { number, fields = {} } = proposed([heads, ...rows].join("\n"), false);
-  assert.deepEqual([number, Object.keys(fields)], [[], ["Orden", "Folio inicial", "name", "date-of-birth"]]);
+  assert.deepEqual([number, Object.keys(fields)], [[], ["name", "date-of-birth"]]);
   assert.deepEqual(proposed("born,child\n1801-02-10,Al\n1801-02-11,Bo", false).number, []);
 });
 

@@ -14,14 +14,7 @@ import type { Reason } from "../words/reason.ts";
 import { createAreaPartsCheck, createAreaPartsReader } from "./area-parts.ts";
 import { areaUnitOf, headerWordsOf, isBareNumber } from "./column-units.ts";
 import { statedAreaColumn } from "./export-table.ts";
-import {
-  type CellReader,
-  headerOf,
-  type Mapping,
-  mappedColumnsOf,
-  type ReaderFactory,
-  unansweredPlaceholder,
-} from "./mapping.ts";
+import { type CellReader, headerOf, type Mapping, type ReaderFactory, unansweredPlaceholder } from "./mapping.ts";
 import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mapping-question.ts";
 import type { ParsedRow } from "./merge-rows.ts";
 import { type DecimalMark, inferDecimalMark, isAreaUnit, parseAreaCell } from "./parse-number.ts";
@@ -123,7 +116,7 @@ function inferUnit(
   mapping: Mapping,
   { column, readArea, decimalMark, isUnitUnanswered }: AreaColumn,
 ): UnitInference {
-  const unitColumn = findUnitColumn(table, mappedColumnsOf(mapping));
+  const unitColumn = findUnitColumn(table);
   const createUnitQuestion = (reason: Reason): UnitInference => {
     const answers = candidateUnits.map((candidateUnit) =>
       createAnswer("unit", { areaUnit: { text: candidateUnit } }, candidateUnit),
@@ -162,14 +155,13 @@ function inferUnit(
 }
 
 /**
- * Finds a column of area units, such as UNITS with the value AC, that is not among `usedColumns`. A column of apartment
+ * Finds a column of area units, such as UNITS with the value AC, even if it is ignored. A column of apartment
  * units, with values such as "A", does not count.
  */
-function findUnitColumn({ columns, rows }: Table, usedColumns: readonly string[]): string | undefined {
+function findUnitColumn({ columns, rows }: Table): string | undefined {
   return columns.find(
     (column, index) =>
       /(units?|uom|einheit|unite|unidad|measure)\b/.test(headerWordsOf(column)) &&
-      !usedColumns.some((usedColumn) => isSameName(usedColumn, column)) &&
       rows.some(({ cells }) => {
         const cell = cells[index]?.trim() ?? "";
         return isAreaUnit(cell) || (/^[AS]$/.test(cell) && /area|lot|land|size/i.test(column));

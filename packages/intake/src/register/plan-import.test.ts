@@ -6,17 +6,10 @@ import { test } from "node:test";
 import { parseRules, shippedRules } from "@attestry/core/register";
 import { strFromU8, strToU8, unzipSync, zipSync } from "fflate";
 import { openDatabase } from "../../../cli/src/register/geopackage-database.ts";
-import { type Worded, wholePlan } from "../../test-kit/whole.ts";
+import { keptProposalOf, type Worded, wholePlan } from "../../test-kit/whole.ts";
 import { readShape } from "../outline/polygons.ts";
 import { parseMapping } from "./mapping-file.ts";
-import {
-  chooseMapping,
-  type ImportFileOptions,
-  type ImportPlan,
-  type PlanOptions,
-  planOptionsOf,
-  readFiles,
-} from "./plan-import.ts";
+import { type ImportFileOptions, type ImportPlan, type PlanOptions, planOptionsOf, readFiles } from "./plan-import.ts";
 
 const sample = (name: string): Buffer => readFileSync(join(import.meta.dirname, "../../samples", name));
 
@@ -25,7 +18,7 @@ async function plan(
   options: Partial<ImportFileOptions> & Partial<PlanOptions> = {},
 ): Promise<Worded<ImportPlan>> {
   const read = await readFiles(typeof file === "string" ? strToU8(file) : file, { ...options, openDatabase });
-  return wholePlan(read, chooseMapping(read.table, options.mapping, true).mapping, { ...options, hasHolders: true });
+  return wholePlan(read, options.mapping ?? keptProposalOf(read.table), { ...options, hasHolders: true });
 }
 
 /** Each ring's corners, rounded to about ten centimeters, in a form that does not depend on the ring's direction. */
@@ -73,8 +66,8 @@ test("joining owners to parcels measured in feet gives the same titles, in degre
         rows: [4, 5],
         number: "4711",
         holders: ["Ana Moreau", "José Müller"].map((holder) => ({ name: holder, share: [1, 2] })),
-        parcels: [{ number: "4711", area: 4994 }],
-        fields: { APN: "02-022-001", Recorded: "2008-11-10", ADDRESS: "1 Cañada Road" },
+        parcels: [{ number: "02-022-001", area: 4994, statedArea: "1.234 acres" }],
+        fields: { Recorded: "2008-11-10", ADDRESS: "1 Cañada Road" },
       },
       name,
     );
@@ -92,13 +85,22 @@ test("joining owners to parcels measured in feet gives the same titles, in degre
 });
 
 test("a shapefile's deleted rows are left out, and its encoding and coordinate system are never guessed", async () => {
-  const mapping = { number: ["APN"], holder: { text: "Al" }, area: ["ACRES"], fields: { outline: ["geometry"] } };
+  const mapping = {
+    number: ["APN"],
+    parcel: ["APN"],
+    holder: { text: "Al" },
+    area: ["ACRES"],
+    fields: { outline: ["geometry"] },
+  };
   const header = (dbf: Uint8Array): number => Buffer.from(dbf).readUint16LE(8);
   const deleted = await plan(edited("shapefile.zip", { "parcels.dbf": (dbf) => dbf.with(header(dbf), 0x2a) }), {
     mapping,
   });
   const [first] = deleted.records;
-  assert.deepEqual([first?.rows, first?.record.parcels], [[2], [{ number: "02-022-002", area: 8600 }]]);
+  assert.deepEqual(
+    [first?.rows, first?.record.parcels],
+    [[2], [{ number: "02-022-002", area: 8600, statedArea: "2.125 acres" }]],
+  );
   assert.deepEqual(cornersOf(first?.record.fields?.["outline"])[0]?.[0], "-74.998000 40.000000");
   const unnamed = edited("shapefile.zip", { "parcels.cpg": gone, "parcels.dbf": (dbf) => dbf.with(29, 0) });
   await assert.rejects(plan(unnamed, { mapping }), /--encoding windows-1252 a word reads ".*Cañada"/);
@@ -228,7 +230,7 @@ test("the land's address is proposed for searches, and one that may be an owner'
     assert.equal(records[0]?.record.fields?.["address"], address, head);
     assert.match(notes.join(), note, head);
   }
-  const withoutParcel = await plan("APN,OWNER,SITUS\n1-1,Al Ash,1 Mill St");
+  const withoutParcel = await plan("Title No,OWNER,SITUS\n1-1,Al Ash,1 Mill St");
   assert.match(withoutParcel.notes.join(), /^Records without a parcel, such as 1-1, keep their address private/);
   const joined = await plan("APN,OWNER,ADDRESS\n1-1,Al,9 Elm St", {
     parcels: strToU8("APN,ADDRESS\n1-1,1 Mill St"),
@@ -240,7 +242,7 @@ test("the land's address is proposed for searches, and one that may be an owner'
 test("a birth without a date is imported with a warning, also under rules that check no fields", async () => {
   const rules = parseRules(shippedRules.get("births") ?? "");
   const read = await readFiles(strToU8("number,name,DOB\nB1,Al,2020-03-14\nB2,Bo,"), { openDatabase });
-  const { mapping } = chooseMapping(read.table, undefined, false);
+  const mapping = keptProposalOf(read.table, false);
   for (const fields of [rules.fields, {}]) {
     const { records, warnings } = await wholePlan(read, mapping, planOptionsOf({ ...rules, fields }));
     assert.deepEqual(
@@ -258,7 +260,7 @@ test("a birth that is in the file twice gets a warning, and a twin does not", as
     "B4,Ana Díaz,2021-03-14",
   ];
   const read = await readFiles(strToU8(["number,name,DOB", ...rows].join("\n")), { openDatabase });
-  const { warnings } = await wholePlan(read, chooseMapping(read.table, undefined, false).mapping, {
+  const { warnings } = await wholePlan(read, keptProposalOf(read.table, false), {
     hasHolders: false,
   });
   assert.deepEqual(warnings, [{ code: "duplicate", row: 4, number: "B3", other: "B1" }]);

@@ -2,27 +2,27 @@
 
 import type { RegisterClient } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
-import { ordinaryStepsOf, type Profile, parseProfile } from "@attestry/core/internal/register";
+import { isExpiredOn, ordinaryStepsOf, type Profile, parseProfile } from "@attestry/core/internal/register";
+import { formatLocalDay } from "@attestry/core/internal/time-zone";
 import { parseRules, type Rules } from "@attestry/core/register";
 import { convertOutlines } from "../outline/outline-column.ts";
 import { findOutlineFaults } from "../outline/outline-faults.ts";
 import { type Polygon, readShape } from "../outline/polygons.ts";
 import { isDeceased } from "../table/cells/holder-names.ts";
-import { isSameName, type Table } from "../table/read-table.ts";
+import { isSameName } from "../table/read-table.ts";
 import { readTableFile, type TableFileOptions } from "../table/read-table-file.ts";
-import type { Reason } from "../words/reason.ts";
+import { badSettingError, type Reason } from "../words/reason.ts";
 import { findAddressWarnings, findHiddenAddressWarnings } from "./address-columns.ts";
 import { findNamePartNotes } from "./empty-cells.ts";
-import { findExportMapping } from "./export-table.ts";
 import { findChildNameWarnings } from "./field-columns.ts";
+import { withKeptColumns } from "./field-name.ts";
 import { createRecordGatherer, type GatheredRecord, type GatherResult } from "./gather-records.ts";
 import { type JoinedParcels, joinParcels } from "./join-parcels.ts";
-import { defaultMapping, headerOf, type Mapping, mappedColumnsOf } from "./mapping.ts";
+import { defaultMapping, headerOf, inForceMeaning, type Mapping, mappedColumnsOf, sourceColumnsOf } from "./mapping.ts";
+import { findOpenChoices, findOtherColumns, hasOpenChoices } from "./open-choices.ts";
 import type { DecimalMark } from "./parse-number.ts";
-import { findDefaultMapping, proposeMapping, type RuleFields } from "./propose-mapping.ts";
 import { createNumberReader } from "./row-reader.ts";
-import { type StandingTerms, standingTermsOf, withStanding, withStateColumn } from "./standing.ts";
-import { findStandingNotes } from "./unstated-standing.ts";
+import { type StandingTerms, standingTermsOf } from "./standing.ts";
 
 export interface ImportFileOptions extends Omit<TableFileOptions, "wanted"> {
   readonly mapping?: Mapping | undefined;
@@ -48,29 +48,6 @@ export async function readFiles(
 }
 
 /**
- * Returns the mapping to use, and whether it is only proposed. A person must review a proposed mapping.
- * @param mayBeScript a table with the usual columns then only gets a warning about its others, unless records expire
- */
-export function chooseMapping(
-  table: Table,
-  userMapping: Mapping | undefined,
-  hasHolders: boolean,
-  fields?: RuleFields,
-  standing?: StandingTerms,
-  mayBeScript = false,
-): { readonly mapping: Mapping; readonly isProposed: boolean } {
-  const completeMapping = userMapping ?? findExportMapping(table);
-  if (completeMapping !== undefined) return { mapping: completeMapping, isProposed: false };
-
-  const usualMapping = findDefaultMapping(table, hasHolders, fields);
-  if (usualMapping && mayBeScript && standing?.endField === undefined)
-    return { mapping: standing ? withStateColumn(table, usualMapping, standing) : usualMapping, isProposed: false };
-
-  const mapping = usualMapping ?? proposeMapping(table, hasHolders, fields);
-  return { mapping: standing ? withStanding(table, mapping, standing) : mapping, isProposed: !usualMapping };
-}
-
-/**
  * Something that a person should review, but that does not prevent a record's import. For `unowned`, `row` refers to
  * the file of parcels.
  */
@@ -80,13 +57,14 @@ export interface ImportWarning {
     | "deceased"
     | "doubtful-name"
     | "duplicate"
+    | "expired"
     | "overlap"
     | "no-outline"
     | "no-value"
     | "unowned";
   readonly row: number;
   readonly number: string;
-  /** The record that it overlaps or repeats, the field that has no value, or the holder who has died. */
+  /** The record that it overlaps or repeats, the field that has no value, the last day, or the holder who has died. */
   readonly other?: string;
 }
 
@@ -94,7 +72,7 @@ export interface ImportPlan extends GatherResult {
   readonly warnings: readonly ImportWarning[];
   /** Remarks about the files as a whole. */
   readonly notes: readonly Reason[];
-  /** The columns that the mapping does not name. */
+  /** The columns that the mapping ignores. */
   readonly leftOut: readonly string[];
 }
 
@@ -104,12 +82,12 @@ export interface PlanOptions {
   readonly expected?: readonly string[] | undefined;
   readonly decimal?: DecimalMark | undefined;
   readonly crs?: string | undefined;
-  readonly standing?: StandingTerms | undefined;
+  readonly standing: StandingTerms;
 }
 
-type RegisterOptions = Pick<PlanOptions, "hasHolders" | "expected"> & {
-  readonly fields: RuleFields;
-  readonly standing: StandingTerms;
+type RegisterOptions = Pick<PlanOptions, "hasHolders" | "expected" | "standing"> & {
+  /** The fields that the rules name. */
+  readonly fields: readonly string[];
 };
 
 export async function fetchPlanOptions(
@@ -152,9 +130,14 @@ export interface IncrementalPlan {
 /** @throws USAGE; the steps refuse only rows, never the whole table */
 export async function planImport(
   files: JoinedParcels,
-  mapping: Mapping,
+  chosenMapping: Mapping,
   options: PlanOptions,
 ): Promise<IncrementalPlan> {
+  const { hasHolders, standing } = options;
+  if (hasOpenChoices(findOpenChoices(files.table, chosenMapping, hasHolders, standing)))
+    throw badSettingError(["open-choices"]);
+
+  const mapping = withKeptColumns(chosenMapping, standing.fields);
   const outlineField = ["outline", "geometry"].find((name) => mapping.fields?.[name] !== undefined);
   const header = outlineField === undefined || mapping.isOwn ? "" : headerOf(mapping.fields?.[outlineField]);
   const columnIndex = header === "" ? -1 : files.table.columns.findIndex((name) => isSameName(name, header));
@@ -164,7 +147,7 @@ export async function planImport(
       ? files.table
       : await convertOutlines(files.table, { columnIndex, crs: options.crs, recordNumberOf });
   const gathering = createRecordGatherer(table, mapping, options);
-  const mappedColumns = mappedColumnsOf(mapping);
+  const usedColumns = mappedColumnsOf({ ...mapping, ignore: [] });
 
   function* steps(): IncrementalPlan["steps"] {
     const { ambiguousNameRows, notes, ...gatherResult } = yield* gathering.steps;
@@ -172,34 +155,49 @@ export async function planImport(
       ...gatherResult,
       warnings: [
         ...ambiguousNameRows.map((row) => ({ code: "doubtful-name" as const, ...row })),
+        ...findOverruledStates(gatherResult.records, mapping, standing),
         ...findDeceased(gatherResult.records),
         ...(outlineField === undefined
           ? []
           : yield* checkOutlines(gatherResult.records, outlineField, columnIndex >= 0)),
         ...findMissingValues(gatherResult.records, options.expected ?? []),
-        ...(options.hasHolders ? [] : findDuplicates(gatherResult.records)),
+        ...(hasHolders ? [] : findDuplicates(gatherResult.records)),
         ...files.unowned.map((parcel) => ({ code: "unowned" as const, ...parcel })),
       ],
       notes: [
         ...(table.notes ?? []),
         ...notes,
-        ...(options.standing ? findStandingNotes(table, mapping, options.standing) : []),
         ...findNamePartNotes(table, mapping),
         ...findYear1900Warnings(gatherResult.records),
-        ...(options.hasHolders ? findAddressWarnings(table, mapping) : []),
-        ...(options.hasHolders && !mapping.isOwn
+        ...(hasHolders ? findAddressWarnings(table, mapping) : []),
+        ...(hasHolders && !mapping.isOwn
           ? findHiddenAddressWarnings(gatherResult.records.map(({ record }) => record))
           : []),
         ...(options.expected?.includes("date-of-birth") && !mapping.isOwn ? findChildNameWarnings(mapping) : []),
         ...(hasBareAmounts(gatherResult) && !mapping.isOwn ? [["cents"] as const] : []),
       ],
-      leftOut: table.columns.filter(
-        (name) => name !== "" && !mappedColumns.some((mappedColumn) => isSameName(mappedColumn, name)),
-      ),
+      leftOut: findOtherColumns(table, usedColumns),
     };
   }
 
   return { total: gathering.recordCount, steps: steps() };
+}
+
+/** The records that their status calls in force, although their last day has passed. */
+function findOverruledStates(
+  records: readonly GatheredRecord[],
+  mapping: Mapping,
+  { endField = "", meanings }: StandingTerms,
+): ImportWarning[] {
+  if (sourceColumnsOf(mapping.state).length === 0 || mapping.isOwn) return [];
+
+  const today = formatLocalDay(Date.now() / 1000, Intl.DateTimeFormat().resolvedOptions().timeZone);
+  return records.flatMap(({ rows: [row = 0], record: { number, state = inForceMeaning, fields = {} } }) => {
+    const lastDay = fields[endField];
+    const isCalledInForce = state === inForceMeaning || !meanings.includes(state);
+    const hasExpired = lastDay !== undefined && isExpiredOn(lastDay, today);
+    return isCalledInForce && hasExpired ? { code: "expired" as const, row, number, other: lastDay } : [];
+  });
 }
 
 /** Warns of births dated 1900-01-01. SQL Server and Excel turn an empty date into that day, but it may be real. */

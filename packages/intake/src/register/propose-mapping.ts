@@ -1,4 +1,4 @@
-/** Makes a mapping for a table that has none: from the usual column names, or else as a proposal for review. */
+/** Proposes a mapping for a table that has none. A column whose heading suggests nothing is left for a person to decide. */
 import { isWellKnownText } from "../outline/polygons.ts";
 import { areMostlyDates } from "../table/cells/parse-day.ts";
 import { hasNoHeader } from "../table/column-names.ts";
@@ -8,11 +8,17 @@ import { findAreaParts } from "./area-parts.ts";
 import { birthFieldOf, personWordsByField } from "./birth-headers.ts";
 import { areaUnitOf, headerWordsOf, isBareNumber, isLandAreaHeader, isPercentHeader } from "./column-units.ts";
 import { withProposedEmptyTexts } from "./empty-cells.ts";
-import { fieldNameOf } from "./field-name.ts";
 import { findSplitNameColumns, holderColumnsOf } from "./holder-headers.ts";
-import { type ColumnSource, defaultMapping, type Mapping, mappedColumnsOf, unansweredPlaceholder } from "./mapping.ts";
+import {
+  type ColumnSource,
+  defaultMapping,
+  headerOf,
+  type Mapping,
+  mappedColumnsOf,
+  unansweredPlaceholder,
+} from "./mapping.ts";
 import { findNumberColumns } from "./number-columns.ts";
-import { findUnmappedColumns } from "./unmapped-columns.ts";
+import type { StandingTerms } from "./standing.ts";
 import {
   columnCellsOf,
   findColumnByName,
@@ -21,51 +27,38 @@ import {
   stripHeaderRemarks,
 } from "./well-known-columns.ts";
 
-/** The fields that a register's rules name. A column with such a header is proposed for that field. */
-export type RuleFields = readonly string[];
-
-/**
- * The mapping for a table with the usual column names. For titles, it also maps optional columns such as `address`. In
- * a register without holders, each row is a record and all columns are kept.
- */
-export function findDefaultMapping(
-  table: Table,
-  hasHolders: boolean,
-  ruleFields: RuleFields = [],
-): Mapping | undefined {
+/** The mapping for a table of titles with the columns that the manual names. Its areas are square meters. */
+function findDefaultMapping(table: Table): Mapping | undefined {
   const hasColumn = (name: string): boolean => table.columns.some((column) => isSameName(column, name));
-  if (hasHolders) {
-    if (!mappedColumnsOf(defaultMapping).every(hasColumn)) return undefined;
-    const mapPresentColumns = (...names: string[]) =>
-      Object.fromEntries(names.filter(hasColumn).map((name) => [name, [name]]));
-    const outlineColumn = ["geometry", "WKT"].find(hasColumn);
-    const fields = {
-      ...mapPresentColumns("address", "place", "outline"),
-      ...(outlineColumn !== undefined && { outline: [outlineColumn] }),
-    };
-    const optionalMapping = { ...mapPresentColumns("parcel", "area"), ...proposeEntry(table.columns, table) };
-    return { ...defaultMapping, ...optionalMapping, ...(Object.keys(fields).length > 0 && { fields }) };
-  }
-  if (!hasColumn("number")) return undefined;
-  return addFieldMappings(table, { number: ["number"] }, hasHolders, ruleFields);
+  if (!mappedColumnsOf(defaultMapping).every(hasColumn)) return undefined;
+
+  const mapPresentColumns = (...names: string[]) =>
+    Object.fromEntries(names.filter(hasColumn).map((name) => [name, [name]]));
+  return { ...defaultMapping, ...mapPresentColumns("parcel", "area"), fields: mapPresentColumns("address", "place") };
 }
 
 /** The usual names of these columns in some countries' registers, without accents. */
 const commonHeaders = {
   share: ["share", "share1", "shares", "ownershare", "ownershipshare", "fraction", "part", "anteil", "eigentumsanteil", "quote", "quotepart", "cuota", "participacion", "andel", "hlutfall"],
-  parcel: ["parcel", "parcelle", "parcela", "parzelle", "flurstueck", "spatialunit", "parcelnumber", "plotnumber", "egrid"],
+  parcel: ["parcel", "parcelle", "parcela", "parzelle", "flurstueck", "spatialunit", "parcelnumber", "plotnumber", "egrid", "landparcel", "parcelno", "parcelid", "apn", "pin"],
 }; // biome-ignore format: lists of words
 
-/**
- * Proposes a mapping from the columns' names and cells; the user adds what is missing. A column that raises a question
- * is left out, so that the question is asked.
- * @param hasHolders whether the register's records have holders
- */
-export function proposeMapping(table: Table, hasHolders = true, ruleFields: RuleFields = []): Mapping {
-  let mapping: Mapping = { number: findNumberColumns(availableColumnsOf(table, { number: [] }), hasHolders) };
-  for (const propose of hasHolders ? [proposeHolders, proposeArea, proposeParcel, proposeEntry] : [])
-    mapping = { ...mapping, ...propose(availableColumnsOf(table, mapping), table) };
-  return withProposedEmptyTexts(table, addFieldMappings(table, mapping, hasHolders, ruleFields));
+/** @param hasHolders whether the register's records have holders */
+export function proposeMapping(table: Table, hasHolders: boolean, terms: StandingTerms): Mapping {
+  const usualMapping = hasHolders ? findDefaultMapping(table) : undefined;
+  let mapping = usualMapping ?? { number: findNumberColumns(availableColumnsOf(table, { number: [] }), hasHolders) };
+
+  const titleProposals = [...(usualMapping ? [] : [proposeHolders]), proposeArea, proposeEntry];
+  for (const propose of hasHolders ? titleProposals : [])
+    mapping = { ...propose(availableColumnsOf(table, mapping), table), ...mapping };
+  if (hasHolders) mapping = { ...mapping, ...proposeParcel(table.columns) };
+  mapping = { ...mapping, ...proposeState(table, terms) };
+
+  const fields = proposeFields(table, availableColumnsOf(table, mapping), hasHolders, terms.fields);
+  mapping = { ...mapping, fields: { ...fields, ...mapping.fields } };
+  return usualMapping || isSameName(headerOf(mapping.number), "number")
+    ? mapping
+    : withProposedEmptyTexts(table, mapping);
 }
 
 /** A mapping cannot tell two columns of one name apart, so they are never proposed. */
@@ -79,10 +72,11 @@ function availableColumnsOf({ columns }: Table, mapping: Mapping): string[] {
   );
 }
 
-function addFieldMappings(table: Table, mapping: Mapping, hasHolders: boolean, ruleFields: RuleFields): Mapping {
-  const questionableColumns = findUnmappedColumns(table, mapping, hasHolders).map(({ column }) => column);
-  const rest = availableColumnsOf(table, mapping).filter((column) => !questionableColumns.includes(column));
-  return { ...mapping, ...(rest.length > 0 && { fields: proposeFields(table, rest, hasHolders, ruleFields) }) };
+/** A column "state" has the record's state if it names one of the register's. Otherwise it may be part of an address. */
+function proposeState(table: Table, { states }: StandingTerms): Partial<Mapping> {
+  const isState = (cell: string): boolean => states.some((state) => isSameName(state, cell));
+  const column = table.columns.find((name) => isSameName(name, "state") && columnCellsOf(table, name).some(isState));
+  return column === undefined ? {} : { state: [column] };
 }
 
 function proposeHolders(columns: readonly string[]): Partial<Mapping> {
@@ -144,7 +138,7 @@ function areMostlyAreas(cells: readonly string[]): boolean {
 }
 
 function proposeParcel(columns: readonly string[]): Partial<Mapping> {
-  const column = findColumnByName(columns, [...commonHeaders.parcel, "landparcel"]);
+  const column = findColumnByName(columns, commonHeaders.parcel);
   return column === undefined ? {} : { parcel: [column] };
 }
 
@@ -159,12 +153,12 @@ function proposeEntry(columns: readonly string[], table: Table): Partial<Mapping
   return { ...(isBare && { currency: { text: unansweredPlaceholder } }), ...entryMapping };
 }
 
-/** Maps each column to a field with its own name, or with the name that the rules use. */
+/** Maps the columns whose headings suggest one of the register's fields. */
 function proposeFields(
   table: Table,
   columns: readonly string[],
   hasHolders: boolean,
-  ruleFields: RuleFields,
+  registerFields: readonly string[],
 ): Record<string, ColumnSource> {
   // A header of several rows has whose name it is above the part: "Name of child" over "Surname", "Child" over "Sex".
   const personPatternOf = (personWords: string): string => `(parents?)?(nameof)?(${personWords})(s?name)?`;
@@ -180,27 +174,23 @@ function proposeFields(
           ]),
         ),
   ).filter(([, partColumns]) => partColumns.length > 0);
-  const usedNames = new Set(multiColumnFields.map(([field]) => field));
-  const fields = columns
-    .filter((column) => !multiColumnFields.some(([, partColumns]) => partColumns.includes(column)))
-    .map((column) => {
-      const cells = columnCellsOf(table, column);
-      const isOutline = /^(geometry|wkt)$/i.test(column) || cells.some(isWellKnownText);
-      // A column `address` that is not the land's address is renamed, since a field of that name is public.
-      const ownersAddress = column === "address" ? "postal address" : undefined;
-      let usualName: string | undefined = "outline";
-      if (!isOutline) usualName = hasHolders ? ownersAddress : fieldOf(column);
-      const ruleField = ruleFields
-        .filter((field) => !(hasHolders && /^(name|address|place)$/.test(field)))
-        .find((field) => normalizeHeader(field) === normalizeHeader(stripHeaderRemarks(column)));
-      const preferredName = [ownersAddress && usualName, ruleField, usualName].find(
-        (candidate) => candidate && !usedNames.has(candidate),
-      );
-      const name = fieldNameOf(preferredName ?? column, (candidate) => usedNames.has(candidate));
-      usedNames.add(name);
-      return [name, areMostlyDates(cells) ? { date: column } : [column]];
-    });
-  return Object.fromEntries([...fields, ...multiColumnFields]);
+  // On a title, these fields are public, and a column of that name may be about the owner.
+  const namedFields = registerFields.filter((field) => !(hasHolders && /^(name|address|place)$/.test(field)));
+  const suggestField = (column: string): string | undefined => {
+    if (/^(outline|geometry|wkt)$/i.test(column) || columnCellsOf(table, column).some(isWellKnownText))
+      return "outline";
+    const namedField = namedFields.find((one) => normalizeHeader(one) === normalizeHeader(stripHeaderRemarks(column)));
+    return namedField ?? namedFields.find((field) => field === fieldOf(column));
+  };
+
+  const fields = new Map<string, ColumnSource>(multiColumnFields.filter(([field]) => registerFields.includes(field)));
+  const joinedColumns = [...fields.values()].flat();
+  for (const column of columns.filter((candidate) => !joinedColumns.includes(candidate))) {
+    const field = suggestField(column);
+    if (field !== undefined && !fields.has(field))
+      fields.set(field, areMostlyDates(columnCellsOf(table, column)) ? { date: column } : [column]);
+  }
+  return Object.fromEntries(fields);
 }
 
 const childPrefixPattern = /^(child|baby|kind|enfant|birth)(['’]s)?( details| particulars)? /i;

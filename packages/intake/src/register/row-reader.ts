@@ -1,7 +1,7 @@
 /** Reads one row of a table by a mapping, or says why it cannot be imported. */
 
 import { tidyText } from "@attestry/core";
-import type { OldEntry } from "@attestry/core/client";
+import { formatParcelArea } from "@attestry/core/internal/area";
 import { parseMoney } from "@attestry/core/register";
 import { stripControlCharacters } from "../table/cells/control-characters.ts";
 import { findNonNameReason, isPlaceholder } from "../table/cells/holder-names.ts";
@@ -9,7 +9,9 @@ import { type CellUse, isNegativeAnswer } from "../table/cells/no-value.ts";
 import { createExtraCellsCheck, type Table } from "../table/read-table.ts";
 import type { Row } from "../table/split-rows.ts";
 import type { Reason } from "../words/reason.ts";
-import { toDaySource } from "./day-reader.ts";
+import { createCellReader } from "./cell-reader.ts";
+import { createRankReader, createSealDecoder, createStateReader } from "./coded-cells.ts";
+import { toDaySource, toEndSource } from "./day-reader.ts";
 import { createDittoCheck } from "./ditto.ts";
 import { ignorePlaceholders } from "./empty-cells.ts";
 import { createEndedCheck } from "./ended-rows.ts";
@@ -17,7 +19,6 @@ import { createFieldsReader } from "./field-columns.ts";
 import { createHoldersReader } from "./holder-columns.ts";
 import {
   type CellReader,
-  createCellReader,
   createColumnQuestion,
   type Mapping,
   type ReaderFactory,
@@ -28,11 +29,11 @@ import { createAnswer, type MappingQuestion, UnreadableRowError } from "./mappin
 import type { ParsedRow } from "./merge-rows.ts";
 import { createMergedCellCheck } from "./merged-cells.ts";
 import { findMisplacedRows, type MisplacedRow } from "./misplaced-rows.ts";
+import type { RankedEntry } from "./order-entries.ts";
 import { createParcelReader } from "./parcel-reader.ts";
 import type { DecimalMark } from "./parse-number.ts";
-import { findSealColumns, spellOutNo } from "./sealed-rows.ts";
-import { createStateReader, findStandingRefusal, type StandingTerms } from "./standing.ts";
-import { findUnmappedColumns } from "./unmapped-columns.ts";
+import { positionsOf } from "./row-cells.ts";
+import type { StandingTerms } from "./standing.ts";
 
 /** A row that cannot be imported. */
 export interface RefusedRow {
@@ -83,19 +84,17 @@ export function createRowReader(
   const numberOf = createNumberReader(table, mapping);
   const hasNumber = !Array.isArray(mapping.number) || mapping.number.length > 0;
   const readState = createStateReader(createPlainReader(mapping.state), mapping, standing);
-  const standingRefusal = standing && findStandingRefusal(table, mapping, standing);
   const createReader = (use: CellUse): ReaderFactory =>
     mapping.isOwn ? createPlainReader : ignorePlaceholders(createPlainReader, mapping, use);
   const readHolders = createHoldersReader(table, createReader, mapping, hasHolders);
   const parcelReader = createParcelReader(table, createPlainReader, mapping, decimal);
-  const unmappedColumns = [
-    ...findUnmappedColumns(table, mapping, hasHolders),
-    ...findSealColumns(table, mapping, standing),
-  ];
-  const readEntry = createEntryReader(createReader, {
+  const readEntry = createEntryReader(createReader, standing?.rankedKinds ?? [], {
     ...mapping,
-    ...(mapping.until && { until: toDaySource(table, mapping.until) }),
+    ...(mapping.until && { until: toEndSource(mapping.until, "entry") }),
+    ...(mapping.rank && { rank: toDaySource(table, mapping.rank) }),
   });
+  const sealField = mapping.isOwn ? undefined : standing?.confidentialField;
+  const decodeSeal = createSealDecoder(mapping, sealField ?? "");
   const readFields = createFieldsReader(table, createPlainReader, createReader, mapping, standing?.endField);
   const findSurplus = createExtraCellsCheck(table);
   const rawNumbers = table.rows.map(numberOf);
@@ -104,8 +103,12 @@ export function createRowReader(
     : findMisplacedRows(table, mapping, hasHolders, rawNumbers);
   const checks = mapping.isOwn
     ? []
-    : [createDittoCheck(table, mapping), createMergedCellCheck(table, mapping, numberOf)];
-  const checkEnded = mapping.isOwn ? undefined : createEndedCheck(table, mapping, standing);
+    : [
+        createFormatCheck(table, mapping),
+        createDittoCheck(table, mapping),
+        createMergedCellCheck(table, mapping, numberOf),
+      ];
+  const checkEnded = mapping.isOwn ? undefined : createEndedCheck(table, mapping);
   const noNumberRefusal: Omit<RefusedRow, "row"> = hasNumber
     ? { why: ["no-number"] }
     : { why: ["no-number-column"], question: createColumnQuestion(table, "number") };
@@ -132,24 +135,26 @@ export function createRowReader(
         const reason = check(tableRow);
         if (reason !== undefined) throw new UnreadableRowError(reason);
       }
-      if (standingRefusal !== undefined) throw standingRefusal;
-      const refusal =
-        checkEnded?.(tableRow) ??
-        unmappedColumns.map(({ findRefusal }) => findRefusal(cells)).find((candidate) => candidate !== undefined);
-      if (refusal !== undefined) throw new UnreadableRowError(...refusal);
-      const values = readFields(cells).map((field) => (mapping.isOwn ? field : spellOutNo(field, standing)));
+      const endedError = checkEnded?.(tableRow);
+      if (endedError !== undefined) throw endedError;
+      const values = readFields(cells).map(
+        ([name, text]) => [name, name === sealField ? decodeSeal(text) : text] as const,
+      );
       const totalsField = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
       if (totalsField !== undefined && !mapping.isOwn) throw new UnreadableRowError(["totals", totalsField[1]]);
       const { careOf, ...holderInfo } = readHolders(cells);
+      const parcel = parcelReader.read(cells);
+      // An area belongs to a parcel. Without a parcel's number, which is never made up, the area is kept as text.
+      const looseArea = parcel?.number === "" ? formatParcelArea(parcel, "en") : undefined;
       return {
         row,
         number: recordNumber,
         state: readState(cells),
         ...holderInfo,
         hasShare: mapping.share !== undefined,
-        parcel: parcelReader.read(cells, recordNumber),
+        parcel: parcel?.number ? parcel : undefined,
         entry: readEntry(cells),
-        fields: Object.fromEntries([["care of", careOf], ...values].filter(([, value]) => value !== "")),
+        fields: Object.fromEntries([["care of", careOf], ["area", looseArea], ...values].filter(([, value]) => value)),
       };
     } catch (error) {
       if (!(error instanceof UnreadableRowError)) throw error;
@@ -162,12 +167,22 @@ export function createRowReader(
   return { read, recordNumbers, notes: parcelReader.notes };
 }
 
+/** A record's or a parcel's number must be the one that the workbook shows. */
+function createFormatCheck(table: Table, { number, parcel }: Mapping): (row: Row) => Reason | undefined {
+  const identifierPositions = positionsOf(table, number, parcel);
+  return ({ row }) => {
+    const position = table.unformatted?.get(row)?.find((one) => identifierPositions.includes(one));
+    return position === undefined ? undefined : ["unformatted", table.columns[position]];
+  };
+}
+
 function createEntryReader(
   createReader: (use: CellUse) => ReaderFactory,
+  rankedKinds: readonly string[],
   mapping: Mapping,
-): (cells: readonly string[]) => OldEntry | undefined {
+): (cells: readonly string[]) => RankedEntry | undefined {
   const createPartReader = (
-    part: "entry" | "entryHolder" | "entryKey" | "amount" | "currency" | "until" | "text",
+    part: "entry" | "entryHolder" | "entryKey" | "amount" | "currency" | "until" | "text" | "rank",
   ): CellReader =>
     createReader(part === "entryHolder" ? "text" : "code")(mapping[part], (source) => ({ [part]: source }));
   const readKind = createPartReader("entry");
@@ -177,6 +192,7 @@ function createEntryReader(
   const readCurrency = createPartReader("currency");
   const readUntil = createPartReader("until");
   const readText = createPartReader("text");
+  const readRank = createRankReader(createPartReader("rank"), mapping);
   const scaledColumn = sourceColumnsOf(mapping.amount).find((column) => scaledHeaderPattern.test(column));
   return (cells) => {
     const holder = mapping.isOwn || !isNegativeAnswer(readName(cells)) ? readName(cells) : "";
@@ -193,8 +209,10 @@ function createEntryReader(
     if (entryKind === "" || (isEmpty && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
     if (amountText !== "" && scaledColumn !== undefined) throw new UnreadableRowError(["scaled", scaledColumn]);
     const filledDetails = Object.entries(details).filter(([, value]) => value !== "");
+    const rank = readRank?.(cells);
     return {
       kind: entryKind,
+      ...(rank !== undefined && (rank !== "" || rankedKinds.includes(entryKind)) && { rank }),
       ...Object.fromEntries(filledDetails),
       ...(amountText !== "" && parseAmount(amountText, readCurrency(cells), mapping)),
     };
@@ -205,7 +223,7 @@ function createEntryReader(
 const scaledHeaderPattern = /(?<![\d.,])000s?\b|\b(thousands?|millions?|tsd|mio|t(eur|chf))\b|[$£€(] ?[km]\b/i;
 
 function findEntryHolderProblem(name: string): Reason | undefined {
-  if (/[;|]/.test(name)) return ["is-several"];
+  if (/[;|\n]/.test(name)) return ["is-several"];
   return isPlaceholder(name) || /^[yx]$/i.test(name) ? ["is-nobody"] : findNonNameReason(name);
 }
 

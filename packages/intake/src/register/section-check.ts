@@ -6,7 +6,7 @@ import type { Reason } from "../words/reason.ts";
 import type { Mapping } from "./mapping.ts";
 import { countFilledCells, firstNonEmptyText, positionsOf } from "./row-cells.ts";
 
-export const endedWords =
+const endedWords =
   "closed|retired|inactive|deleted|cancell?ed|void(ed)?|historic(al)?|expired|merged|superseded|revoked|annulled|terminated|discharged|released|satisfied|paid( off)?|repaid|former|gel(oe|ö|o)scht|geschlossen|erloschen|radi[eé]e?|cancelad[oa]|anulad[oa]";
 const otherHeadingPattern = new RegExp(
   `(?<!\\p{L})(${endedWords}|not in force)(?!\\p{L})|^(mortgages|charges|liens|leases|deaths|marriages)\\W*$`,

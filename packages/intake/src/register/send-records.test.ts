@@ -2,16 +2,17 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
 import type { OldRecord, RegisterClient } from "@attestry/core/client";
+import { keptProposalOf, termsOf } from "../../test-kit/whole.ts";
 import { readTable } from "../table/read-table.ts";
 import { formatReason } from "../words/reason.ts";
-import { chooseMapping, type IncrementalPlan, planImport } from "./plan-import.ts";
+import { type IncrementalPlan, planImport } from "./plan-import.ts";
 import { sendRecords } from "./send-records.ts";
 
 type Answer = Awaited<ReturnType<RegisterClient["importRecords"]>>;
 
 function planningOf(lines: readonly string[], head = "number;holder;share"): Promise<IncrementalPlan> {
   const table = readTable(new TextEncoder().encode([head, ...lines].join("\n")), { wanted: ["number"] });
-  return planImport({ table, unowned: [] }, chooseMapping(table, undefined, true).mapping, { hasHolders: true });
+  return planImport({ table, unowned: [] }, keptProposalOf(table, true), { hasHolders: true, standing: termsOf(true) });
 }
 
 const titles = (count: number): string[] => Array.from({ length: count }, (_, at) => `T${at};Ana Ruiz;1`);

@@ -2,37 +2,109 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { courtOrderRules, landRules, parseRules } from "@attestry/core/register";
 import { plan, withAnswers } from "../../test-kit/tables.ts";
-import { applyAnswer } from "./mapping-question.ts";
-import { planOptionsOf } from "./plan-import.ts";
+import { workbookOf } from "../../test-kit/workbook.ts";
+import { readTable } from "../table/read-table.ts";
+import { chooseMapping } from "./choose-mapping.ts";
+import { parseMapping } from "./mapping-file.ts";
+import { planImport, planOptionsOf } from "./plan-import.ts";
 
 const orders = planOptionsOf(parseRules(courtOrderRules));
 const land = planOptionsOf(parseRules(landRules));
 
-test("a column that the register does not know raises the question of the state, whatever its header", async () => {
-  for (const header of ["Disposition", "Status", "X7"]) {
-    for (const [text, options] of [
-      [`number,${header}\n1,D`, orders],
-      [`number,holder,share,${header}\n1,Al,1,D`, land],
-      [`APN,OWNER,${header}\n1,Al,D`, land],
-    ] as const) {
-      const { records, refused } = await plan(text, options);
-      assert.deepEqual(records, [], text);
-      assert.ok(withAnswers(refused[0]).endsWith(`{"state":"${header}"} {"state":{"text":""}}`), text);
-    }
+const tableOf = (text: string) => readTable(new TextEncoder().encode(text), { wanted: [] });
+const mappingOf = (json: object) => parseMapping(JSON.stringify(json), "mapping");
+const choose = (text: string, register: typeof land, json?: object) =>
+  chooseMapping(tableOf(text), json && mappingOf(json), register);
+
+test("a column that the register does not know is left open with each part that it could hold, whatever its heading", () => {
+  for (const heading of ["Disposition", "Public Access", "SPOUSE", "X7"])
+    for (const [text, register, parts] of [
+      [`number,${heading}\n1,D`, orders, ["state", "end", "seal"]],
+      [`number,holder,share,${heading}\n1,Al,1,D`, land, ["state", "parcel"]],
+      [`APN,OWNER,Lender,${heading}\n1,Al,Kent Bank,D`, land, ["state", "rank"]],
+    ] as const)
+      assert.deepEqual(choose(text, register).open, { columns: [heading], parts }, text);
+});
+
+test("nothing is planned until the mapping names each column, and states each part", async () => {
+  const files = { table: tableOf("No,Judge,X,Unused\n1,Jo,N,"), unowned: [] };
+  const none = { text: "" };
+  const fields = { judge: "Judge", "last-day": none, confidential: none };
+  const whole = { number: "No", state: none, fields, ignore: ["X"] };
+  assert.equal((await planImport(files, mappingOf(whole), orders)).total, 1);
+
+  for (const gap of [
+    { ignore: undefined },
+    { ignore: undefined, undecided: ["X"] },
+    { state: undefined },
+    { state: { text: "?" } },
+    { fields: { ...fields, confidential: undefined } },
+    { fields: { ...fields, "last-day": undefined, note2: "X" }, ignore: undefined },
+  ])
+    await assert.rejects(planImport(files, mappingOf({ ...whole, ...gap }), orders), /Nothing is imported until/);
+});
+
+test("a guess from a heading needs a person's look, and the register's own headings need none", () => {
+  for (const [text, register, isGuessed] of [
+    ["number,holder,share,parcel,area,address\n1,Al,1,P1,5,1 Mill St", land, false],
+    ["number,holder,share,entry,entry holder,rank\n1,Al,1,mortgage,Kent Bank,1", land, false],
+    ["Number,Case Number,state,confidential\n1,C1,in force,no", orders, false],
+    ["number,holder,share,Lender\n1,Al,1,Kent Bank", land, true],
+    ["APN,OWNER\n1,Al", land, true],
+  ] as const) {
+    const choice = choose(text, register);
+    assert.deepEqual([choice.open, choice.isGuessed], [{ columns: [], parts: [] }, isGuessed], text);
   }
 });
 
-test("an order's end date is asked for too, and its column is no longer kept as text", async () => {
-  const text = "number,state,Ends\n1,in force,03/14/2026";
-  const { refused } = await plan(text, orders);
-  const [column, none] = refused[0]?.question?.answers ?? [];
-  assert.ok(column && none);
+test("a status of the office's own may also be the seal", () => {
+  assert.deepEqual(choose("number,state\n1,in force\n2,Sealed", orders).open.parts, ["seal"]);
+});
 
-  const proposal = { number: "number", state: "state", fields: { "last-day": { text: "?" }, ends: { date: "Ends" } } };
-  const fieldsAfter = async (answer: typeof column) =>
-    (await plan(text, { ...orders, mapping: applyAnswer(proposal, answer) })).records[0]?.fields;
-  assert.deepEqual(await fieldsAfter(column), { "last-day": "2026-03-14" });
-  assert.deepEqual(await fieldsAfter(none), { ends: "2026-03-14" });
+test("an export with an added column is refused, since its amounts are cents", () => {
+  const heads = "number,state,holder,share,joint,key,parcel,area,entry,entry holder,entry key,amount,until,text";
+  const row = "1,open,Al,1/1,,,,,mortgage,Kent Bank,,900,,";
+  assert.equal(choose(`${heads}\n${row}`, land).mapping.isOwn, true);
+  assert.throws(() => choose(`${heads},Retired\n${row},Y`, land), /with added columns: Retired/);
+});
+
+test("a kept column never fills one of the register's fields", async () => {
+  const mapping = { number: "No", holder: "Owner", keep: ["address", "outline"] };
+  const { records } = await plan("No,Owner,address,outline\n1,Al,PO Box 7,x", { ...land, mapping });
+  assert.deepEqual(records[0]?.fields, { "address (2)": "PO Box 7", "outline (2)": "x" });
+});
+
+test("a parcel's number is never made up", async () => {
+  const { records } = await plan("number,holder,share,parcel,area\n1,Al,1,,5000 sq ft", land);
+  assert.deepEqual([records[0]?.parcels, records[0]?.fields], [undefined, { area: "5,000 sq ft" }]);
+  assert.deepEqual(choose("Title No,Owner,Acres\n1,Al,2", land).open.parts, ["parcel"]);
+  assert.deepEqual(choose("Title No,Parcel ID,Owner\n1,11-4,Al", land).mapping.parcel, ["Parcel ID"]);
+});
+
+test("entries get the priorities that their cells show, or their title is refused", async () => {
+  const lendersOf = async (cells: string[], more: object = {}) => {
+    const rows = cells.map((cell, index) => `1,Al Ash,Bank ${"ABCDEFGHIJ"[index]},${index + 1} USD,${cell}`);
+    const mapping = {
+      number: "No",
+      holder: "Owner",
+      entry: { text: "mortgage" },
+      entryHolder: "Lender",
+      amount: "Sum",
+    };
+    const text = ["No,Owner,Lender,Sum,Pos", ...rows].join("\n");
+    const { records, refused } = await plan(text, { ...land, mapping: { ...mapping, rank: "Pos", ...more } });
+    return records[0]?.entries?.map(({ name }) => name?.at(-1)).join("") ?? withAnswers(refused[0]);
+  };
+
+  assert.equal(await lendersOf(["2nd", "3", "01"]), "CAB");
+  assert.equal(await lendersOf(["10", "9", "8", "7", "6", "5", "4", "3", "2", "1"]), "JIHGFEDCBA");
+  assert.equal(await lendersOf(["03/25/2020", "12/01/2019"]), "BA");
+  assert.equal(await lendersOf(["Junior", "Senior"], { ranks: { senior: "1", junior: "2" } }), "BA");
+  assert.equal(await lendersOf(["2", "1"], { rank: { text: "" } }), "AB");
+  assert.equal(await lendersOf([""]), "A");
+  assert.match(await lendersOf(["Junior", "1"]), /which priority "Junior" means/);
+  for (const cells of [["1", "1"], ["2"], ["1", "3"], ["1", ""], ["2020-03-25", "2020-03-25"]])
+    assert.match(await lendersOf(cells), /have the priorities/, String(cells));
 });
 
 test("a table with only the register's own columns raises no question", async () => {
@@ -48,46 +120,29 @@ test("a table with only the register's own columns raises no question", async ()
   assert.equal((await plan("number,holder,share,parcel\n1,Al,1,P1", land)).records.length, 1);
 });
 
-test("an order that the table calls sealed is not imported as a public one", async () => {
-  const outcomeOf = async (column: string, cell: string, answers: object = {}) => {
-    const mapping = { number: "No", fields: { judge: "Judge", kept: column }, ...answers };
+test("a text of the seal's column needs a meaning, except under the register's own heading", async () => {
+  const sealOf = async (column: string, cell: string, seals?: object) => {
+    const mapping = { number: "No", fields: { judge: "Judge", confidential: column }, seals };
     const { records, refused } = await plan(`No,Judge,${column}\n1,Jo,${cell}`, { ...orders, mapping });
-    return [...records.map(() => "imported"), ...refused.map(({ question }) => question?.code)].join();
+    return refused[0]?.question?.code ?? records[0]?.fields?.["confidential"];
   };
 
-  for (const header of [
-    "Sealed",
-    "ISSEALED",
-    "Hidden from the public",
-    "Under Seal",
-    "Sealed Order",
-    "Sealed (Yes/No)",
-  ])
-    assert.equal(await outcomeOf(header, "Y"), "sealed", header);
-  assert.equal(await outcomeOf("SEAL_DATE", "2026-03-14"), "sealed");
-  assert.equal(await outcomeOf("Access", "Under seal"), "sealed");
-  assert.equal(await outcomeOf("S", "Sealed", { state: "S", states: { Sealed: "in force" } }), "sealed");
+  for (const cell of ["N", "no", "Yes", "existence", ""])
+    assert.equal(await sealOf("Public Access", cell), "seal", cell);
+  assert.equal(await sealOf("Public Access", "No", { no: "existence" }), "existence");
+  assert.equal(await sealOf("Sealed", "Yes", { Y: "existence", N: "no" }), "seal");
+  assert.equal(await sealOf("Date Sealed", "2026-03-14", { "*": "existence" }), "existence");
+  assert.equal(await sealOf("Date Sealed", "", { "*": "existence" }), "seal");
+  assert.throws(() => mappingOf({ number: "No", seals: { "*": "no" } }), /cannot make/);
 
-  for (const cell of ["N", "No", "0", "NULL", ""]) assert.equal(await outcomeOf("Sealed", cell), "imported", cell);
-  assert.equal(await outcomeOf("Address", "Confidential"), "imported");
-  assert.equal(await outcomeOf("Date Unsealed", "2026-03-14"), "imported");
-  assert.equal(await outcomeOf("Sealed", "Y", { ignore: ["Sealed"] }), "imported");
-  assert.equal(await outcomeOf("Sealed", "existence", { fields: { confidential: "Sealed" } }), "imported");
-  const withSecrecy = (text: string) => outcomeOf("Sealed", "Y", { fields: { confidential: { text } } });
-  assert.deepEqual([await withSecrecy("existence"), await withSecrecy("no")], ["imported", "sealed"]);
-  assert.equal(await outcomeOf("Sealed", "seal", { entry: "Sealed" }), "imported");
-
-  const { records, refused } = await plan("number,confidential,Sealed\n1,existence,Y\n2,,Y\n3,No,Y", {
-    ...orders,
-    mapping: { number: "number", fields: { confidential: "confidential" } },
-  });
-  assert.deepEqual([records.length, ...refused.map(({ question }) => question?.code)], [1, "sealed", "sealed"]);
+  const ownCells = { N: "no", "": undefined, Y: "existence", Content: "content", maybe: "seal" };
+  for (const [cell, seal] of Object.entries(ownCells)) assert.equal(await sealOf("confidential", cell), seal, cell);
 });
 
-test("an order that the table calls not confidential is imported as a public one", async () => {
-  const mapping = { number: "No", fields: { confidential: "Secret", note: "Note" } };
-  const { records } = await plan("No,Secret,Note\n1,N,N", { ...orders, mapping });
-  assert.deepEqual(records[0]?.fields, { confidential: "no", note: "N" });
+test("each row whose last day overrules its status is named", async () => {
+  const text = "number,judge,state,last-day\n1,Jo,in force,2020-01-01\n2,Jo,ended,2020-01-01\n3,Jo,in force,2999-01-01";
+  const { warnings } = await plan(text, { hasHolders: false, standing: orders.standing });
+  assert.deepEqual(warnings, [{ code: "expired", row: 2, number: "1", other: "2020-01-01" }]);
 });
 
 test("a status that is not understood is a question until the mapping explains it", async () => {
@@ -98,7 +153,7 @@ test("a status that is not understood is a question until the mapping explains i
       const { records, refused } = await plan(text, { ...orders, mapping });
       return [...records.map(({ state }) => state), ...refused.map(({ why, question }) => question?.code ?? why)];
     };
-    assert.deepEqual(await outcomeWith({ Active: "in force" }), ["meaning"], cell);
+    assert.deepEqual(await outcomeWith({ Active: "in force" }), ["state"], cell);
     assert.deepEqual(await outcomeWith({ [cell]: "ended" }), ["ended"], cell);
     assert.match(String(await outcomeWith({ [cell]: "not imported" })), /are not imported/, cell);
   }
@@ -113,31 +168,14 @@ test("an end date that cannot be read refuses its row, even if the mapping would
   }
 });
 
-test("a mapping of version 0.6.0 keeps working, but warns, and asks about a row that says it has ended", async () => {
-  const mapping = { number: "No", fields: { outcome: "Outcome" } };
-  const text = "No,Clerk,Outcome\n1,Jo,Active\n2,Jo,Dismissed";
-  const { records, refused, notes } = await plan(text, { ...orders, mapping });
-  assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"]);
-  assert.match(notes.join(), /has ended: Clerk, Outcome\./);
-});
-
-test("a mapping of version 0.6.0 still holds back a row whose flag, code or date says that it has ended", async () => {
-  const mapping = { number: "APN", holder: "OWNER", share: { text: "1" } };
-  for (const [header, live, ended] of [
-    ["STATUS", "Active", "RETIRED"],
-    ["Parcel Status", "A", "I"],
-    ["ACTIVE", "Y", "N"],
-    ["Discharged", "", "2019-01-01"],
-    ["Valid To", "9999-12-31", "2019-01-01"],
-  ]) {
-    const { records, refused } = await plan(`APN,OWNER,${header}\n1,Al,${live}\n2,Bo,${ended}`, { ...land, mapping });
-    assert.deepEqual([records.map(({ number }) => number), refused[0]?.question?.code], [["1"], "ended"], `${header}`);
-  }
-});
-
-test("a mapping of version 0.6.0 imports a row whose other columns say Paid or Historic", async () => {
-  const mapping = { number: "APN", holder: "OWNER", share: { text: "1" } };
-  const text = "APN,OWNER,Taxes,Zoning,Road\n1,Al,Paid,Historic,Closed";
-  const { records, refused } = await plan(text, { ...land, mapping });
-  assert.deepEqual([records.length, refused], [1, []]);
+test("a number whose format hides its digits refuses its row, in the record's or the parcel's column only", async () => {
+  const shortened = { value: 123_456_789_012, format: "0.0E+00" };
+  const rows = [
+    ["number", "holder", "share", "parcel", "Memo"],
+    [shortened, "Al", 1, "P1", "a"],
+    ["2", "Bo", 1, shortened, "b"],
+    ["3", "Cy", 1, "P3", shortened],
+  ];
+  const { records, refused } = await plan(workbookOf([{ rows }]), land);
+  assert.deepEqual([records.map(({ number }) => number), refused.map(({ row }) => row)], [["3"], [2, 3]]);
 });

@@ -1,5 +1,5 @@
 /** Columns that mean the same in every table of titles, and so need no mapping. */
-import type { Table } from "../table/read-table.ts";
+import { isSameName, type Table } from "../table/read-table.ts";
 
 export function normalizeHeader(text: string): string {
   const transliterated = text
@@ -11,13 +11,23 @@ export function normalizeHeader(text: string): string {
   return transliterated.normalize("NFKD").replace(/[^a-z0-9]/g, "");
 }
 
+const ownHeaders = [
+  "number", "state", "holder", "share", "joint", "parcel", "area", "address", "place", "outline", "geometry", "wkt",
+  "entry", "entryholder", "amount", "currency", "until", "text", "rank",
+]; // biome-ignore format: a list of words
+
+/** Whether the manual or the register's template gives a column this name, so that its meaning is no guess. */
+export function isOwnHeader(column: string, fields: readonly string[]): boolean {
+  return [...ownHeaders, ...fields.map(normalizeHeader)].includes(normalizeHeader(column));
+}
+
 /** Returns the column that matches one of `names`; earlier names take precedence. */
 export function findColumnByName(columns: readonly string[], names: readonly string[]): string | undefined {
   return names.flatMap((name) => columns.filter((column) => normalizeHeader(column) === name))[0];
 }
 
 export function columnCellsOf({ columns, rows }: Table, column: string): string[] {
-  const index = columns.indexOf(column);
+  const index = columns.findIndex((name) => isSameName(name, column));
   return rows.map(({ cells }) => cells[index]?.trim() ?? "");
 }
 
@@ -45,6 +55,7 @@ export function mapWellKnownColumns(columns: readonly string[]): PartialMapping 
     ...mapColumn("currency"),
     ...mapColumn("until"),
     ...mapColumn("text"),
+    ...mapColumn("rank"),
   };
   return { ...mapColumn("joint"), ...entry, ...("entry" in entry && entryDetails) };
 }

@@ -3,9 +3,8 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { isAttestryError } from "@attestry/core";
 import { findSamples } from "../../../core/test-kit/samples.ts";
-import { gatherRecords } from "../../test-kit/whole.ts";
+import { gatherRecords, keptProposalOf } from "../../test-kit/whole.ts";
 import { defaultMapping } from "../register/mapping.ts";
-import { proposeMapping } from "../register/propose-mapping.ts";
 import { parseShare } from "../register/share.ts";
 import { formatReason, type Reason } from "../words/reason.ts";
 import { readTable } from "./read-table.ts";
@@ -175,7 +174,7 @@ test("Berlin's addresses are read once their legacy code page is named", { skip 
 test("outlines without a number are not imported as titles", { skip }, () => {
   const bytes = officeFiles.read("ch-parcels-without-numbers.geojson");
   const table = readTable(bytes, { wanted: [] });
-  const { records, refused } = gatherRecords(table, proposeMapping(table));
+  const { records, refused } = gatherRecords(table, keptProposalOf(table));
   assert.deepEqual([records.length, refused.length], [0, 71]);
   assert.ok(refused.every(({ why }) => why === "it has no number"));
 });

@@ -39,14 +39,13 @@ export const reasonMessages = {
   "sheet-error": "it has the spreadsheet's error {0} in place of a value",
   struck: "its {0} is struck through; remove what has ended from the table, or else the line through it",
   ended: 'its "{0}" is "{1}", so the record or its entry may have ended; remove what has ended from the table',
-  sealed: 'its "{0}" is "{1}", so the record may be sealed, but the public would see it',
   "not-in-force": 'its state "{0}" is not one of those in force: {1}',
-  "no-state-column": "it is not known which column has its status",
-  "no-end-date-column": "it is not known which column has its end date",
   "unknown-state": 'it is not known what its status "{0}" means',
+  "unknown-seal": 'it is not known whether "{0}" means that it is sealed',
+  "unknown-rank": 'it is not known which priority "{0}" means',
+  "unclear-ranks":
+    "its entries have the priorities {0}. Number them from 1, without a gap or a tie, and add any entry that is missing",
   "not-imported": 'records with the status "{0}" are not imported, as you chose',
-  "standing-not-read":
-    "No column is chosen for the status or for the end date. Check that none of these says that a record has ended: {0}.",
   "long-field": "its {0} is longer than {1} characters",
   "name-part-kept":
     '"{0}" in the column {1} is kept as a part of a name (rows: {2}). If it means no value, list it under "empty" in the mapping.',
@@ -75,11 +74,7 @@ export const reasonMessages = {
   "part-of-name": '"{0}" is not a whole name',
   "for-life": '"{0}" holds only for life, and the row does not say who holds afterwards',
   several: '"{0}" seems to name several holders',
-  "other-role": 'its "{0}" is "{1}", which may be no holder',
-  "further-holder": '"{0}" names a further holder',
-  "maybe-holder": '"{0}" may name a further holder',
   // Shares
-  "maybe-share": '"{0}" may have a holder\'s share',
   "lone-share": "the share {0} has no holder; write the holder",
   "uneven-shares": "it has {0} shares for {1} holders; give each holder a row",
   "not-a-share": '"{0}" is not a share; write it like 1/2',
@@ -89,8 +84,6 @@ export const reasonMessages = {
   "share-date":
     '"{0}" is a date: a spreadsheet has converted a share such as 1/2. Format the column as text, then write the share again',
   // Entries
-  "maybe-lender": '"{0}" may name a lender',
-  "further-entry": '"{0}" names the holder of a further entry; give each entry a row',
   "no-kind": "it has the particulars of an entry, but not its kind; say which column has it",
   scaled: '"{0}" seems to count in thousands or millions; write the whole amounts, and rename it',
   amount: 'the amount "{0}" {1}',
@@ -129,6 +122,9 @@ export const reasonMessages = {
     "The coordinate system has an older datum whose shift is not known here. Shapes are right, but may lie some hundred meters off. For their true place, convert the file to WGS 84 in QGIS first.",
   "parcels-skipped": "In the file of parcels, the rows above the header are skipped: {0}.",
   // Settings that do not fit the file
+  "open-choices": "Nothing is imported until each column is mapped, kept or ignored, and each choice is made.",
+  "changed-export":
+    'The table is an export of a register, with added columns: {0}. Remove them, or write "field: " before each heading to keep the column as text.',
   "two-columns": 'The table has two columns "{0}". Rename one.',
   "no-column": 'The table has no column "{0}". It has {1}.{2}',
   "maybe-no-header": " If the table has no header, set --header-rows to none.",

@@ -38,16 +38,15 @@ export async function importCounty({ desk, people, registrar, anybody }: Day): P
   await desk.open(people.officer, "/registers/land/work");
   await follow(page, importing.title);
   await page.locator("input[type=file]").first().setInputFiles(testFile("owners.xlsx", owners));
-  await press(page, importing.answerTexts["no-state"]([]));
   await heading(page, importing.importable(2));
   await page
     .locator("input[type=file]")
     .nth(1)
     .setInputFiles(join(import.meta.dirname, "../../../intake/samples/shapefile.zip"));
-  await press(page, importing.answerTexts["no-state"]([]));
-  await sees(page, "4711, 4,994 m²");
-  await page.getByLabel(importing.parts.parcel, { exact: true }).selectOption("APN");
-  await sees(page, "02-022-001, 4,994 m²");
+  await page.getByLabel(importing.parts.state, { exact: true }).selectOption({ label: importing.noColumn });
+  await page.getByLabel(importing.parts.rank, { exact: true }).selectOption({ label: importing.byRowOrder });
+  await page.getByRole("button", { name: "Keep the remaining" }).click();
+  await sees(page, "02-022-001, 1.234 acres");
   await page.getByLabel(importing.parts.address, { exact: true }).selectOption("ADDRESS");
   await page
     .locator("dt", { hasText: /^Address$/ })

@@ -23,7 +23,6 @@ interface Row {
 
 interface TableChoices {
   readonly hasOwnNames: boolean;
-  readonly hasSecrecyColumn: boolean;
   readonly stateColumn: string;
   readonly endColumn: string;
 }
@@ -33,6 +32,7 @@ interface OldTable {
   readonly numberColumn: string;
   readonly stateColumn: string;
   readonly endColumn: string | undefined;
+  readonly sealColumn: string | undefined;
 }
 
 function writeTable({ template, rules }: World, rows: readonly Row[], choices: TableChoices): OldTable {
@@ -45,36 +45,40 @@ function writeTable({ template, rules }: World, rows: readonly Row[], choices: T
   const numberColumn = hasOwnNames ? "Record No" : "number";
   const endColumn = rules.expires && (hasOwnNames ? choices.endColumn : rules.expires);
   const sealColumn = rows.some(({ isSealed }) => isSealed) ? "Sealed" : undefined;
-  const secrecyColumn = sealColumn && choices.hasSecrecyColumn ? "confidential" : undefined;
 
   const names = template.columns.map(([name, ownName]) => (hasOwnNames ? ownName : name));
   const values = template.columns.map(([, , value]) => value);
   const lines = [
-    [numberColumn, ...names, stateColumn, endColumn, sealColumn, secrecyColumn],
+    [numberColumn, ...names, stateColumn, endColumn, sealColumn],
     ...rows.map(({ number, state, endDate, isSealed }) => [
       number,
       ...values,
       state,
       endColumn && endDate,
       sealColumn && (isSealed ? "Y" : "N"),
-      secrecyColumn && "N",
     ]),
   ];
   const text = lines.map((cells) => cells.filter((cell) => cell !== undefined).join(",")).join("\n");
-  return { text, numberColumn, stateColumn, endColumn };
+  return { text, numberColumn, stateColumn, endColumn, sealColumn };
 }
 
-/** The registrar knows which columns have the state and the end date, and what "Active" means. Other questions stay open. */
-function findAnswer(
-  table: OldTable,
-  { code, about, answers }: intake.MappingQuestion,
-): intake.MappingAnswer | undefined {
-  const knownAnswers: Record<string, string | undefined> = {
-    state: table.stateColumn,
-    "end-date": table.endColumn,
-    meaning: about === "Active" ? "in force" : undefined,
+/** The registrar knows which columns have what. */
+function decideColumns({ rules }: World, table: OldTable, { mapping, open }: intake.MappingChoice): intake.Mapping {
+  const { numberColumn: number, stateColumn: state, endColumn, sealColumn } = table;
+  const none = { text: "" };
+  const fields = {
+    ...(open.parts.includes("end") && { [rules.expires as string]: endColumn }),
+    ...(open.parts.includes("seal") && { confidential: sealColumn ?? none }),
   };
-  return answers.find(({ names }) => names.some((name) => name === knownAnswers[code]));
+  const parcel = open.parts.includes("parcel") && { parcel: none };
+  return editMapping(mapping, { number, state, fields, ...parcel, ignore: open.columns });
+}
+
+/** The registrar knows what "Active" and "N" mean. Other questions stay open. */
+function findAnswer({ code, about, answers }: intake.MappingQuestion): intake.MappingAnswer | undefined {
+  const meanings: Record<string, string> = { "state Active": "in force", "seal N": "no" };
+  const meaning = meanings[`${code} ${about}`];
+  return answers.find(({ names }) => names.some((name) => name === meaning));
 }
 
 function editMapping(mapping: intake.Mapping, change: intake.MappingAnswer["mapping"]): intake.Mapping {
@@ -86,7 +90,8 @@ function editMapping(mapping: intake.Mapping, change: intake.MappingAnswer["mapp
  * Makes dry runs until the registrar can answer no more questions, and then imports.
  * @returns the number of records in force, as the last dry run gave it
  */
-async function importTable({ office }: World, table: OldTable): Promise<number | undefined> {
+async function importTable(world: World, table: OldTable): Promise<number | undefined> {
+  const { office } = world;
   const bytes = encodeUtf8(table.text);
   const options = await intake.fetchPlanOptions(office.staff(), office.register);
   const tables = await intake.readFiles(bytes, { openDatabase: () => assert.fail("the table is no database") });
@@ -96,18 +101,12 @@ async function importTable({ office }: World, table: OldTable): Promise<number |
     return (await intake.sendRecords(office.staff(), office.register, plan, sending)).outcome;
   };
 
-  const proposal = intake.chooseMapping(
-    tables.table,
-    undefined,
-    options.hasHolders,
-    options.fields,
-    options.standing,
-    true,
-  );
-  let mapping = proposal.isProposed ? editMapping(proposal.mapping, { number: table.numberColumn }) : proposal.mapping;
+  const choice = intake.chooseMapping(tables.table, undefined, options);
+  let mapping =
+    choice.isGuessed || intake.hasOpenChoices(choice.open) ? decideColumns(world, table, choice) : choice.mapping;
   for (let round = 0; round < 5; round++) {
     const { refused, inForce } = await send(mapping, true);
-    const [answer] = refused.flatMap(({ question }) => (question && findAnswer(table, question)) ?? []);
+    const [answer] = refused.flatMap(({ question }) => (question && findAnswer(question)) ?? []);
     if (answer === undefined) return send(mapping, false).then(() => inForce);
     mapping = editMapping(mapping, answer.mapping);
   }
@@ -152,7 +151,6 @@ export const importEvent: StoryEvent<World> = defineEvent(
   {
     rows: fc.array(rowChoices, { minLength: 1, maxLength: 3 }),
     hasOwnNames: oneIn(2),
-    hasSecrecyColumn: fc.boolean(),
     stateColumn: fc.constantFrom("Disposition", "Status", "Standing"),
     endColumn: fc.constantFrom("Expiration Date", "Valid Until", "Good Through"),
   },

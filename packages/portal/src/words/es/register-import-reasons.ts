@@ -41,14 +41,13 @@ export const reasons: ReasonMessages = {
   struck: "su celda de {0} está tachada; quite de la tabla lo que haya terminado, o quite el tachado",
   ended:
     "“{0}” dice “{1}”, así que la inscripción o su gravamen puede haber terminado; quite de la tabla lo que haya terminado",
-  sealed: "“{0}” dice “{1}”, así que la inscripción puede estar sellada, pero el público la vería",
   "not-in-force": "su estado “{0}” no es uno de los vigentes: {1}",
-  "no-state-column": "no se sabe qué columna tiene su estado",
-  "no-end-date-column": "no se sabe qué columna tiene su fecha de fin",
   "unknown-state": "no se sabe qué significa su estado “{0}”",
+  "unknown-seal": "no se sabe si “{0}” significa que está sellada",
+  "unknown-rank": "no se sabe qué rango significa “{0}”",
+  "unclear-ranks":
+    "sus anotaciones tienen los rangos {0}. Numérelas desde 1, sin saltos ni empates, y agregue las que falten",
   "not-imported": "las inscripciones con el estado “{0}” no se importan, como usted eligió",
-  "standing-not-read":
-    "No se eligió una columna para el estado o para la fecha de fin. Compruebe que ninguna de estas diga que una inscripción ha terminado: {0}.",
   "long-field": "{0} tiene más de {1} caracteres",
   "name-part-kept":
     "“{0}” en la columna {1} se conserva como parte de un nombre (filas: {2}). Si significa que no hay valor, indíquelo en la correspondencia (“empty”).",
@@ -76,10 +75,6 @@ export const reasons: ReasonMessages = {
   "part-of-name": "“{0}” no es un nombre completo",
   "for-life": "“{0}” es titular solo de por vida, y la fila no dice quién lo será después",
   several: "“{0}” parece nombrar a varios titulares",
-  "other-role": "“{0}” dice “{1}”, que puede no ser un titular",
-  "further-holder": "“{0}” nombra a otro titular",
-  "maybe-holder": "“{0}” puede nombrar a otro titular",
-  "maybe-share": "“{0}” puede contener la participación de un titular",
   "lone-share": "la participación {0} no tiene titular; escríbalo",
   "uneven-shares": "tiene {0} participaciones para {1} titulares; dé una fila a cada titular",
   "not-a-share": "“{0}” no es una participación; escríbala como 1/2",
@@ -89,8 +84,6 @@ export const reasons: ReasonMessages = {
   "share-precise": "la participación {0} es demasiado precisa para guardarla",
   "share-date":
     "“{0}” es una fecha: una hoja de cálculo convirtió una participación como 1/2. Dé a la columna formato de texto y vuelva a escribir la participación",
-  "maybe-lender": "“{0}” puede nombrar a un acreedor",
-  "further-entry": "“{0}” nombra al titular de otro gravamen; dé una fila a cada gravamen",
   "no-kind": "tiene los datos de un gravamen, pero no su tipo; indique qué columna lo contiene",
   scaled: "“{0}” parece contar en miles o millones; escriba los montos completos y cámbiele el nombre",
   amount: "el monto “{0}” {1}",
@@ -124,6 +117,9 @@ export const reasons: ReasonMessages = {
   "old-datum":
     "El sistema de coordenadas tiene un datum antiguo cuyo desplazamiento no se conoce aquí. Las formas son correctas, pero pueden quedar a unos cientos de metros de su lugar. Para situarlas bien, convierta antes el archivo a WGS 84 en QGIS.",
   "parcels-skipped": "En el archivo de parcelas se omiten las filas que están sobre el encabezado: {0}.",
+  "open-choices": "No se importa nada hasta que cada columna se asigne, conserve o ignore, y se elija cada opción.",
+  "changed-export":
+    "La tabla es la exportación de un registro, con columnas agregadas: {0}. Quítelas, o escriba “field: ” antes de cada encabezado para conservar la columna como texto.",
   "two-columns": "La tabla tiene dos columnas “{0}”. Cambie el nombre de una.",
   "no-column": "La tabla no tiene la columna “{0}”. Tiene {1}.{2}",
   "maybe-no-header": " Si la tabla no tiene encabezado, escriba none en --header-rows.",

@@ -31,6 +31,13 @@ const states: Readonly<Record<string, string>> = {
   recorded: "Registrada",
 };
 
+const seals: Readonly<Record<string, string>> = {
+  no: "No: el público puede verla",
+  content: "Sí, pero el público puede ver que existe",
+  existence: "Sí: ocultarla al público",
+  "*": "Sí, y también con cualquier otro valor sin respuesta",
+};
+
 const problems: Readonly<Record<string, string>> = {
   date: "no es un día del calendario; escríbalo como 2026-11-02",
   time: "no es una hora con su diferencia respecto a UTC; escríbala como 2026-11-02T14:05:00-08:00",
@@ -79,8 +86,24 @@ export const words: typeof en = {
   byRow: "El número de fila",
   rowPrefix: { label: "Texto antes de cada número", hint: "Si varios libros empiezan por 1: L2-" },
   states,
-  otherColumns: "Otras columnas",
-  keepColumn: (column) => `Conservar ${column}`,
+  standing: "Qué decide la situación de una inscripción",
+  byRowOrder: "Ninguna: el orden de las filas",
+  columnTable: {
+    heading: "Todas las columnas",
+    headings: ["Columna", "Algunos valores", "Se importa como"],
+    options: { keep: "Conservar como texto", ignore: "Ignorar" },
+    rest: {
+      keep: (count) => `Conservar como texto ${counted(count, "columna restante", "columnas restantes")}`,
+      ignore: (count) => `Ignorar ${counted(count, "columna restante", "columnas restantes")}`,
+    },
+  },
+  openChoices: {
+    heading: "Todavía no se puede importar nada",
+    parts: (parts) => `Elija una columna, o “Ninguna”, para: ${parts}.`,
+    columns: (columns) =>
+      `Decida sobre estas columnas: ${columns}. Si una nombra a un titular, una participación o un acreedor, elíjala arriba. Conserve o ignore las demás.`,
+  },
+  rareParts: { joint: "Titulares en común", key: "Clave del titular", entryKey: "Clave del acreedor" },
   holders: "Titulares",
   nthHolder: (position) => `Titular ${position}`,
   nthShare: (position) => `Participación del titular ${position}`,
@@ -119,6 +142,7 @@ export const words: typeof en = {
     currency: "Moneda",
     until: "Fecha de fin",
     text: "Para qué es",
+    rank: "Rango de una hipoteca o un gravamen",
   },
   areaUnit: "Unidad de la superficie",
   areaUnits,
@@ -146,16 +170,11 @@ export const words: typeof en = {
     names: (names) => `¿A quién se refiere “${names}”?`,
     number: () => "¿Qué columna tiene el número de la inscripción?",
     holder: () => "¿Qué columna nombra al titular?",
-    state: () => "¿Qué columna dice si una inscripción está vigente?",
-    "end-date": () => "¿Qué columna tiene el último día de vigencia?",
-    meaning: (text) => (text === "" ? "¿Qué significa un estado vacío?" : `¿Qué significa el estado “${text}”?`),
-    "further-holder": (column) => `¿Nombra ${column} a otro titular?`,
-    share: (column) => `¿Es ${column} la participación de un titular?`,
-    lender: (column) => `¿Nombra ${column} a un acreedor? Cada préstamo necesita su propia fila.`,
-    role: (column) => `¿Dice ${column} que esta persona no es titular? Si es así, quite la fila de la tabla.`,
+    state: (text) => (text === "" ? "¿Qué significa un estado vacío?" : `¿Qué significa el estado “${text}”?`),
+    seal: (text) =>
+      `¿Está sellada una inscripción si su celda ${{ "": "está vacía", "*": "dice otra cosa" }[text] ?? `dice “${text}”`}?`,
+    rank: (text) => `¿Qué rango es “${text}”?`,
     ended: (column) => `¿Dice ${column} que algo ha terminado? Si es así, quítelo de la tabla.`,
-    sealed: (column) =>
-      `¿Dice ${column} que una inscripción está sellada? Si es así, escriba “existence” para esas filas en una columna y elíjala en “Oculto al público”.`,
     "area-parts": (columns) => `¿Son ${columns} las partes de una misma superficie?`,
     unit: (column) => `¿En qué unidad está ${column}?`,
     currency: (column) => `¿En qué moneda está ${column}? Hay otras en “Moneda”.`,
@@ -170,9 +189,9 @@ export const words: typeof en = {
     separator: ([mark]) => `En todas las filas: separar en ${mark === "\n" ? "cada línea" : `“${mark}”`}`,
     column: ([column]) => `La columna ${column}`,
     rows: () => "Ninguna: numerar las filas",
-    "no-state": () => "Ninguna: la tabla no indica el estado",
-    "no-end-date": () => "Ninguna: estas inscripciones no vencen",
-    meaning: ([state = ""]) => states[state] ?? state,
+    state: ([state = ""]) => states[state] ?? state,
+    seal: ([meaning = ""]) => seals[meaning] ?? meaning,
+    rank: ([rank = ""]) => rank,
     yes: () => "Sí",
     ignore: () => "No",
     unit: ([unit]) => areaUnits[unit as keyof typeof areaUnits],
@@ -180,6 +199,7 @@ export const words: typeof en = {
     order: ([order]) => (order === "day-month-year" ? "El día" : "El mes"),
     mark: ([mark]) => (mark === "." ? "Un punto: 1,234.5" : "Una coma: 1.234,5"),
     date: () => "Conservarlas como texto",
+    days: ([zone]) => (zone ? `Son horas de ${zone}` : "Son los días que se muestran"),
     pattern: ([pattern = "", years]) =>
       `Están escritas como ${pattern.replaceAll("Y", "A")}${years ? `, en los años ${years}` : ""}`,
   },
@@ -208,6 +228,7 @@ export const words: typeof en = {
     deceased: "parece que un titular falleció; se importa tal como está escrito:",
     "doubtful-name": "puede que sus nombres no sean un titular cada uno; se toman como indica la correspondencia",
     duplicate: "tiene el mismo nombre y la misma fecha de nacimiento que",
+    expired: "no está vigente, diga lo que diga su estado, porque su último día fue",
     overlap: "su contorno se superpone al de",
     "no-outline": "no tiene contorno, así que no figura en ningún mapa",
     "no-value": "no tiene valor para",

@@ -121,10 +121,11 @@ test("a whole import is canceled or corrected", async (t) => {
       await heading(page, words.title);
       const file = testFile("orders.csv", new TextEncoder().encode(rows.join("\n")));
       await page.locator("input[type=file]").first().setInputFiles(file);
-      await answer(words.questionTexts.state(""), "The column Outcome");
-      await answer(words.questionTexts["end-date"](""), "The column Ends");
-      await answer(words.questionTexts.meaning("Active"), "In force");
-      await answer(words.questionTexts.meaning("Dismissed"), dismissedMeans);
+      await page.getByLabel(words.parts.state, { exact: true }).selectOption("Outcome");
+      await page.locator("#column-field-last-day").selectOption("Ends");
+      await page.locator("#column-field-confidential").selectOption({ label: words.noColumn });
+      await answer(words.questionTexts.state("Active"), "In force");
+      await answer(words.questionTexts.state("Dismissed"), dismissedMeans);
     }
     const readStates = (): Promise<string[]> =>
       Promise.all(["1", "2", "3"].map(async (number) => (await admin.record("court-orders", number)).state));

@@ -1,7 +1,7 @@
 /** What an import would do, or did: rejected rows, warnings, and some of its records. */
 
 import { formatAmount } from "@attestry/core/internal/amount";
-import { formatExactArea } from "@attestry/core/internal/area";
+import { formatParcelArea } from "@attestry/core/internal/area";
 import { parseGeometry } from "@attestry/core/internal/outline";
 import type { GatheredRecord } from "@attestry/intake";
 import type { VNode } from "preact";
@@ -101,9 +101,9 @@ export function SampleRecords({ words, records, register }: SampleRecordsProps):
                     label: parts.holder,
                     value: `${name ?? key}, ${share.join("/")}${joint === undefined ? "" : `, ${words.jointly}`}`,
                   })),
-                  ...parcels.map(({ number: parcel, area }) => ({
+                  ...parcels.map((parcel) => ({
                     label: parts.parcel,
-                    value: area === undefined ? parcel : `${parcel}, ${formatExactArea(area, language)}`,
+                    value: [parcel.number, formatParcelArea(parcel, language)].filter(Boolean).join(", "),
                   })),
                   ...entries.map(({ kind, name, key, amount, currency, until, text }) => ({
                     label: formatTerm(terms.entries, kind),

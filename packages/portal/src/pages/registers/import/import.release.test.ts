@@ -25,13 +25,25 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   const answer = (question: string, name: string): Promise<void> =>
     page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
   await answer(words.questionTexts.unit("AREA"), words.areaUnits["sq ft"]);
-  await page.getByText("1-1, 1,000 sq ft (93 m²)").waitFor();
+  await page.getByText("1-1, 1,000 sq ft").waitFor();
 
   const couples = "Book entry,OWNER,Clerk\n1,MILLER JOHN A & MARY B,Jo\n2,ASH AL ET UX,Jo";
   await table.setInputFiles(testFile("couples.csv", new TextEncoder().encode(couples)));
-  await answer(words.questionTexts.number(""), "The column Book entry");
-  const noStatus = (): Promise<void> => answer(words.questionTexts.state(""), words.answerTexts["no-state"]([]));
-  await noStatus();
+  const choose = (label: string, option: string): Promise<unknown> =>
+    page.getByLabel(label, { exact: true }).selectOption({ label: option });
+  const decideRest = async (use: "Keep" | "Ignore"): Promise<void> => {
+    await choose(words.parts.state, words.noColumn);
+    await page.getByRole("button", { name: `${use} the remaining` }).click();
+  };
+  await heading(words.openChoices.heading);
+  await page
+    .getByRole("row", { name: /^Clerk/ })
+    .getByText("Jo")
+    .waitFor();
+  await look(page, "register-import-columns");
+  await choose(words.parts.number, "Book entry");
+  await choose(words.parts.parcel, words.noColumn);
+  await decideRest("Keep");
   const couple = words.questionTexts.names("MILLER JOHN A & MARY B");
   await page.getByRole("group", { name: couple }).getByText("Row 2").waitFor();
   await look(page, "register-import-questions");
@@ -44,7 +56,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByLabel(words.rowPrefix.label).fill("B2-");
   await page.keyboard.press("Tab");
   await heading(words.record("B2-2"));
-  await page.getByLabel(words.keepColumn("Clerk")).uncheck();
+  await choose(`${words.columnTable.headings[2]}: Clerk`, words.columnTable.options.ignore);
   await page.getByText(words.leftOut("Clerk")).waitFor();
 
   const bare = "Deal,Di,Fir,,,,none,none\nDeal,Al,Ash,Bo Elm (deceased),1/4,3/4,Kent Bank,80000\nDeal,Cy,Oak,,1/1,,,";
@@ -52,13 +64,12 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await page.getByText(words.mayBeData).waitFor();
   await page.getByLabel(words.noHeader).check();
   await page.getByText(words.header({ rows: [], skipped: [] })).waitFor();
-  const choose = (label: string, option: string): Promise<unknown> =>
-    page.getByLabel(label, { exact: true }).selectOption({ label: option });
   await choose(words.parts.holder, "(column B)");
   await page.getByRole("button", { name: `${words.addColumn}: ${words.parts.holder}` }).click();
   await choose(words.nthColumn(words.parts.holder, 2), "(column C)");
   await choose(words.parts.number, words.byRow);
-  await choose(words.parts.state, words.noColumn);
+  await choose(words.parts.parcel, words.noColumn);
+  await decideRest("Ignore");
   await page.getByText("Di Fir, 1/1").waitFor();
   await choose(words.nthHolder(2), "(column D)");
   await choose(words.doubtfulNames.label, words.doubtfulNames.options["a holder in each cell"]);
@@ -68,6 +79,7 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await choose(words.nthShare(2), "(column F)");
   await choose(words.parts.entryHolder, "(column G)");
   await choose(words.parts.amount, "(column H)");
+  await choose(words.parts.rank, words.byRowOrder);
   await page.getByText("does not say which currency").waitFor();
   await choose(words.parts.currency, "GBP · British Pound");
   await page.getByLabel(words.rowPrefix.label).fill("DEAL-");
@@ -91,20 +103,19 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   assert.doesNotMatch(await page.locator("main").innerText(), /--[a-z]/, "the page names no option of the command");
   await page.getByLabel(words.settings.headerRows.label).fill("3");
   await page.getByRole("button", { name: words.previewAgain }).click();
-  await noStatus();
+  await decideRest("Keep");
   await heading(words.importable(5));
 
   await parcels.setInputFiles(sample("geopackage.zip"));
-  await noStatus();
+  await decideRest("Keep");
   await heading(words.importable(4));
   await parcels.setInputFiles(sample("shapefile.zip"));
   await page.getByText("shapefile.zip, or").waitFor();
-  await noStatus();
+  await decideRest("Keep");
   await heading(words.importable(4));
   await page.getByText('the file of parcels has no APN "02-022-009"').waitFor();
   await page.getByText("its outline overlaps that of 4713").waitFor();
-  await page.getByLabel(words.parts.parcel, { exact: true }).selectOption("APN");
-  await page.getByText("02-022-001, 1.23 acres (4,994 m²)").waitFor();
+  await page.getByText("02-022-001, 1.234 acres").waitFor();
   await page.getByLabel(words.parts.address, { exact: true }).selectOption("ADDRESS");
   await page
     .locator("dt", { hasText: /^Address$/ })
@@ -163,30 +174,34 @@ test("a registrar previews and imports a county, and its parcels are on the inde
   await auditor?.getByRole("heading", { name: words.forbidden.heading }).waitFor();
 });
 
-test("a clerk says which columns have an order's status and last day, and sees how many will be in force", async (t) => {
+test("a clerk says which columns have an order's status, last day and seal, and sees how many will be in force", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
   const server = await startPortal(t);
   const session = await sessionOf(server, "Rita", "registrar");
   const page = await openPage(t, `${server.url}/registers/court-orders/import`, session);
   assert.ok(page);
   const orders = [
-    "number,Respondent,Ends,Outcome",
-    "1,Al Ash,03/14/2020,Active",
-    "2,Bo Elm,11/25/2090,Active",
-    "3,Cy Oak,05/16/2090,Dismissed",
+    "number,Respondent,Ends,Outcome,Public",
+    "1,Al Ash,03/14/2020,Active,Y",
+    "2,Bo Elm,11/25/2090,Active,N",
+    "3,Cy Oak,05/16/2090,Dismissed,Y",
   ];
   const file = testFile("orders.csv", new TextEncoder().encode(orders.join("\n")));
   await page.locator("input[type=file]").first().setInputFiles(file);
   const answer = (question: string, name: string): Promise<void> =>
     page.getByRole("group", { name: question }).getByRole("button", { name, exact: true }).click();
 
-  await answer(words.questionTexts.state(""), "The column Outcome");
-  await answer(words.questionTexts["end-date"](""), "The column Ends");
-  await answer(words.questionTexts.meaning("Active"), "In force");
-  await answer(words.questionTexts.meaning("Dismissed"), "In force");
+  await page.getByLabel(words.parts.state, { exact: true }).selectOption("Outcome");
+  await page.locator("#column-field-last-day").selectOption("Ends");
+  await page.locator("#column-field-confidential").selectOption("Public");
+  await answer(words.questionTexts.seal("Y"), words.answerTexts.seal(["no"]));
+  await answer(words.questionTexts.seal("N"), words.answerTexts.seal(["existence"]));
+  await answer(words.questionTexts.state("Active"), "In force");
+  await answer(words.questionTexts.state("Dismissed"), "In force");
   await page.getByText(words.inForceCount(2, 1)).waitFor();
-  await page.getByLabel(words.questionTexts.meaning("Dismissed")).selectOption("Ended");
+  await page.getByLabel(words.questionTexts.state("Dismissed")).selectOption("Ended");
   await page.getByText(words.inForceCount(1, 2)).waitFor();
+  await page.getByText(`${words.warnings.expired} 2020-03-14`).waitFor();
   await look(page, "register-import-standing");
 
   await page.getByRole("button", { name: words.submit(3) }).click();
@@ -197,4 +212,5 @@ test("a clerk says which columns have an order's status and last day, and sees h
     records.map(({ state }) => state),
     ["expired", "in force", "ended"],
   );
+  await assert.rejects(createRegisterClient({ url: server.url }).record("court-orders", "2"), { code: "NOT_FOUND" });
 });

@@ -14,6 +14,7 @@ import { readRoute, searchHref } from "../register-hrefs.ts";
 import { registerTitleOf } from "../terms.ts";
 import { ImportCounts, ImportDetails, ImportFailure } from "./import-outcome.tsx";
 import { SettingsForm } from "./settings-form.tsx";
+import { OpenChoicesNotice } from "./standing-fields.tsx";
 import { useImport } from "./use-import.ts";
 import type { ImportRequest, ImportSettings } from "./worker.ts";
 import "../../../style/registers.scss";
@@ -56,12 +57,12 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
   const settings = input?.settings ?? autoDetectSettings;
   const setSettings = (next: ImportSettings): void =>
     setInput((previous) => previous && { ...previous, settings: next });
-  const { readResult, choices = {}, mustChoose, sendProgress, report, error } = useImport(request);
+  const { readResult, choices = {}, mustChoose, isUndecided, sendProgress, report, error } = useImport(request);
   const startPreview = (table: File, parcels: File | undefined, next: ImportSettings): void => {
     setInput({ table, parcels, settings: next });
     setRequest({ register, session, table, parcels, settings: next, dryRun: true });
   };
-  const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose;
+  const isBusy = request !== undefined && report === undefined && error === undefined && !mustChoose && !isUndecided;
   const isImporting = request?.dryRun === false;
   useEffect(() => {
     if (isImporting && report !== undefined) draft.discard();
@@ -117,6 +118,7 @@ function ImportForm({ words, register, session }: ImportFormProps): VNode {
       {error && <ImportFailure words={words} error={error} isImporting={isImporting} />}
       <div role="status">
         {mustChoose && <p>{words.mustChoose}</p>}
+        {isUndecided && readResult && <OpenChoicesNotice words={words} readResult={readResult} />}
         {request && report && <ImportCounts words={words} request={request} report={report} />}
       </div>
       {request && report && (

@@ -1,11 +1,9 @@
 /** A mapping as form controls: which column has what. */
 
 import { currencies } from "@attestry/core/register";
-import { fieldNameOf } from "@attestry/intake";
 import { type ColumnPositions, hasShortYear } from "@attestry/intake/feed";
 import { Fragment, type VNode } from "preact";
 import { useState } from "preact/hooks";
-import { Checkbox } from "../../../parts/checkbox.tsx";
 import { ChoiceField, TextField, type TextFieldProps } from "../../../parts/field.tsx";
 import { useShell } from "../../../shell.ts";
 import { mappingWords as en } from "../../../words/en/register-mapping.ts";
@@ -15,6 +13,8 @@ import { DatePatternFields } from "../mapping/date-pattern-fields.tsx";
 import { EmptyFields } from "../mapping/empty-fields.tsx";
 import { PositionsField } from "../mapping/positions-field.tsx";
 import { formatTerm } from "../terms.ts";
+import { ColumnTable } from "./column-table.tsx";
+import { askUserSource, type FurtherHolder, type MappingFile, type MappingPart, withChange } from "./mapping-file.ts";
 import {
   columnsIn,
   type FixedSource,
@@ -22,31 +22,12 @@ import {
   SourceField,
   type SourceFieldProps,
 } from "./source-field.tsx";
+import { StandingFields } from "./standing-fields.tsx";
 import type { ImportReadResult } from "./use-import.ts";
-
-type MappingPart = Exclude<keyof ImportWords["parts"], "address" | "outline"> | "areaUnit";
-type FurtherHolder = { readonly holder?: MappingSource | undefined; readonly share?: MappingSource | undefined };
-
-type MappingFile = { readonly [part in MappingPart | "jointHolders"]?: MappingSource | undefined } & {
-  readonly furtherHolders?: readonly FurtherHolder[] | undefined;
-  readonly holderSeparator?: string | undefined;
-  readonly doubtfulNames?: string | undefined;
-  readonly empty?: Readonly<Record<string, readonly string[]>>;
-  readonly positions?: ColumnPositions | undefined;
-  readonly inForce?: readonly string[] | undefined;
-  readonly states?: Readonly<Record<string, string>> | undefined;
-  readonly fields?: Readonly<Record<string, MappingSource | undefined>>;
-};
 
 type SourceFieldOptions = Pick<SourceFieldProps, "fixedSources" | "noneLabel" | "mayJoin" | "isDate">;
 
-const askUserSource = { text: "?" };
-const noSource = { text: "" };
 const joinable = { mayJoin: true };
-
-/** Whether a field only keeps a column, and means nothing to the register. */
-const isExtraField = ({ fields }: ImportReadResult, name: string): boolean =>
-  ![...fields, "address", "outline"].includes(name);
 
 interface MappingProps {
   readonly words: ImportWords;
@@ -63,13 +44,8 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
   // Reading a large file again takes seconds. A choice made meanwhile must not undo the one before.
   const [editedMapping, setEditedMapping] = useState<string>();
   const mapping: MappingFile = JSON.parse(editedMapping === settingsMapping ? settingsMapping : readResult.mapping);
-  // A column that gets a meaning is no longer imported as an extra field under its own name.
-  const updateMapping = ({ fields, ...parts }: MappingFile, claimedSource?: MappingSource): void => {
-    const remainingFields = Object.entries(mapping.fields ?? {}).filter(
-      ([name, source]) =>
-        !isExtraField(readResult, name) || !columnsIn(source).some((item) => columnsIn(claimedSource).includes(item)),
-    );
-    const next = { ...mapping, ...parts, fields: { ...Object.fromEntries(remainingFields), ...fields } };
+  const updateMapping = (change: MappingFile, claimedSource?: MappingSource): void => {
+    const next = withChange(mapping, change, columnsIn(claimedSource));
     const text = JSON.stringify({ ...next, number: next.number ?? [] }, undefined, 2);
     setEditedMapping(text);
     onChange(text);
@@ -143,24 +119,7 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
     const columns = columnsIn(source);
     return { number: text === "" || columns.length === 0 ? columns : [{ text }, ...columns] };
   };
-  // The state and the end date have an explicit "none", and no source until the user has chosen.
-  const renderStanding = (
-    id: string,
-    label: string,
-    source: MappingSource | undefined,
-    toPatch: (next: MappingSource) => MappingFile,
-  ): VNode =>
-    renderSource(
-      id,
-      label,
-      JSON.stringify(source) === JSON.stringify(askUserSource) ? undefined : (source ?? noSource),
-      (next) => toPatch(next ?? askUserSource),
-      {
-        noneLabel: words.notChosen,
-        fixedSources: [[noSource, words.noColumn]],
-      },
-    );
-  const { endField, meanings } = readResult.standing;
+  const { endField, confidentialField } = readResult.standing;
   const numberFields = (
     <>
       {renderSource(
@@ -180,32 +139,11 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
         value={prefix}
         onChange={(text) => updateMapping(withNumber(text, mapping.number))}
       />
-      {renderStanding("state", words.parts.state, mapping.state, (state) => ({
-        state,
-        states: undefined,
-        inForce: undefined,
-      }))}
-      {Object.entries(mapping.states ?? {}).map(([text, meaning], index) => (
-        <ChoiceField
-          key={text}
-          id={`meaning-${index}`}
-          label={words.questionTexts.meaning(text)}
-          options={meanings.map((name) => [name, formatTerm(words.states, name)] as const)}
-          value={meaning}
-          onChange={(next) => updateMapping({ states: { ...mapping.states, [text]: next } })}
-        />
-      ))}
-      {endField &&
-        renderStanding(
-          `field-${endField}`,
-          formatTerm(words.terms.fields, endField),
-          mapping.fields?.[endField],
-          (next) => ({ fields: { [endField]: next } }),
-        )}
     </>
   );
   const ruleFields = readResult.fields
-    .filter((name) => name !== endField && !(readResult.hasHolders && ["name", "address", "outline"].includes(name)))
+    .filter((name) => name !== endField && name !== confidentialField)
+    .filter((name) => !(readResult.hasHolders && ["name", "address", "outline"].includes(name)))
     .map((name) =>
       renderField(name, formatTerm(words.terms.fields, name), {
         ...joinable,
@@ -216,24 +154,12 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
   const setPositions = (positions: ColumnPositions | undefined): void =>
     mapping.positions && positions
       ? updateMapping({ positions })
-      : onChange(
-          positions
-            ? JSON.stringify({
-                number: [],
-                state: askUserSource,
-                fields: endField && { [endField]: askUserSource },
-                positions,
-              })
-            : "",
-        );
+      : onChange(positions ? JSON.stringify({ number: [], positions }) : "");
+  const shared = { words, readResult, mapping, onChange: updateMapping };
   const otherColumns = (
     <>
-      <OtherColumns
-        words={words}
-        readResult={readResult}
-        mapping={mapping}
-        onChange={(fields) => updateMapping({ fields })}
-      />
+      <StandingFields {...shared} />
+      <ColumnTable {...shared} />
       <EmptyFields
         words={mappingWords}
         choices={readResult.placeholders}
@@ -298,7 +224,6 @@ export function MappingFields({ words, readResult, settingsMapping, onChange }: 
     <>
       <div class="import__fields">
         {numberFields}
-        {renderPart("parcel", joinable)}
         {renderPart("area", joinable)}
         {mapping.area && renderPart("areaUnit", { fixedSources: unitOptions })}
         {renderField("address", words.parts.address, joinable)}
@@ -367,45 +292,6 @@ function withPart(
   if (name === "amount") return { amount: source, currency: amount ? currency : (currency ?? askUserSource) };
   if (name === "entryHolder" && source) return { entryHolder: source, entry: entry ?? { text: defaultEntry } };
   return { [name]: source };
-}
-
-interface OtherColumnsProps extends Pick<MappingProps, "words" | "readResult"> {
-  readonly mapping: MappingFile;
-  onChange(fields: NonNullable<MappingFile["fields"]>): void;
-}
-
-/** The columns without a meaning in the register: each is kept as a field of its own, or left out. */
-function OtherColumns({
-  words,
-  readResult,
-  mapping: { fields = {}, ...parts },
-  onChange,
-}: OtherColumnsProps): VNode | null {
-  const isExtra = (name: string): boolean => isExtraField(readResult, name);
-  const mappedColumns = [
-    ...[parts.jointHolders, ...Object.keys(words.parts).map((name) => parts[name as MappingPart]), parts.areaUnit],
-    ...(parts.furtherHolders ?? []).flatMap(({ holder, share }) => [holder, share]),
-    ...Object.entries(fields).flatMap(([name, source]) => (isExtra(name) ? [] : [source])),
-  ].flatMap(columnsIn);
-  const columns = [...new Set(readResult.columns)].filter((column) => column !== "" && !mappedColumns.includes(column));
-  if (columns.length === 0) return null;
-  return (
-    <fieldset class="choices">
-      <legend>{words.otherColumns}</legend>
-      {columns.map((column) => {
-        const existingName = Object.keys(fields).find((name) => columnsIn(fields[name]).includes(column));
-        const name = existingName ?? fieldNameOf(column, (item) => item in fields || !isExtra(item));
-        return (
-          <Checkbox
-            key={column}
-            label={words.keepColumn(column)}
-            isChecked={existingName !== undefined}
-            onChange={(isOn) => onChange({ [name]: isOn ? column : undefined })}
-          />
-        );
-      })}
-    </fieldset>
-  );
 }
 
 /** Reports its text when it is complete, since each change reads the files again. */

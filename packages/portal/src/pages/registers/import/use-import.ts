@@ -16,6 +16,8 @@ export interface ImportState {
   readonly choices?: SheetAndLayerChoices | undefined;
   /** Whether reading has stopped until a sheet or a layer is chosen. */
   readonly mustChoose?: boolean;
+  /** Whether reading has stopped until the choices that `readResult` lists as open are made. */
+  readonly isUndecided?: boolean;
   readonly sendProgress?: { readonly done: number; readonly total: number };
   readonly report?: ImportReport;
   readonly error?: AttestryError;
@@ -37,11 +39,12 @@ export function useImport(request: ImportRequest | undefined): ImportState {
     };
     const mergeState = (patch: ImportState): void => {
       setState((previous) => ({ ...previous, ...patch, choices: { ...previous.choices, ...patch.choices } }));
-      if (patch.report || patch.error || patch.mustChoose) stop();
+      if (patch.report || patch.error || patch.mustChoose || patch.isUndecided) stop();
     };
     worker.onmessage = ({ data }: MessageEvent<ImportMessage>) => {
       if (data.type === "read") mergeState({ readResult: data });
       else if (data.type === "choices") mergeState({ choices: data.choices, mustChoose: data.mustChoose });
+      else if (data.type === "undecided") mergeState({ isUndecided: true });
       else if (data.type === "sent") mergeState({ sendProgress: data });
       else if (data.type === "report") mergeState({ report: data.report });
       else mergeState({ error: new AttestryError(data.code, data.message, { data: { reason: data.reason } }) });

@@ -7,10 +7,12 @@ import {
   chooseMapping,
   fetchPlanOptions,
   type GatheredRecord,
+  hasOpenChoices,
   type ImportOutcome,
   type ImportWarning,
   listPlaceholderChoices,
   type MappingQuestion,
+  type OpenChoices,
   type PlaceholderChoice,
   parseMapping,
   planImport,
@@ -18,6 +20,7 @@ import {
   readFiles,
   type SqliteDatabase,
   type StandingTerms,
+  sampleCellsOf,
   sampleOf,
   sendRecords,
   type Table,
@@ -66,6 +69,9 @@ export type ImportMessage =
   | {
       readonly type: "read";
       readonly columns: readonly string[];
+      /** The columns that have values, with some of those values. */
+      readonly samples: readonly (readonly [column: string, samples: readonly string[]])[];
+      readonly open: OpenChoices;
       readonly header: TableHeader | undefined;
       /** The sheet that was read. */
       readonly sheet: string | undefined;
@@ -85,6 +91,8 @@ export type ImportMessage =
     }
   /** With `mustChoose`, the files cannot be read until the user has chosen, and nothing follows. */
   | { readonly type: "choices"; readonly choices: SheetAndLayerChoices; readonly mustChoose: boolean }
+  /** The mapping leaves something open, so no records are read. */
+  | { readonly type: "undecided" }
   | { readonly type: "sent"; readonly done: number; readonly total: number }
   | { readonly type: "report"; readonly report: ImportReport }
   | {
@@ -125,12 +133,14 @@ async function runImport(request: ImportRequest): Promise<void> {
     parcels: parcels && (await readFileBytes(parcels)),
     openDatabase,
   });
-  const { mapping } = chooseMapping(parsedFiles.table, suppliedMapping, hasHolders, fields, standing);
+  const { mapping, open } = chooseMapping(parsedFiles.table, suppliedMapping, { hasHolders, standing });
   const { columns, header, sheets } = parsedFiles.table;
   if (sheets && sheets.names.length > 1) post({ type: "choices", choices: { sheet: sheets.names }, mustChoose: false });
   post({
     type: "read",
     columns,
+    samples: sampleCellsOf(parsedFiles.table),
+    open,
     header,
     sheet: sheets?.read,
     mapping: JSON.stringify(toMappingJson(mapping), undefined, 2),
@@ -143,6 +153,8 @@ async function runImport(request: ImportRequest): Promise<void> {
     placeholders: listPlaceholderChoices(parsedFiles.table, mapping),
     entryKinds: Object.keys(rules.entries),
   });
+  if (hasOpenChoices(open)) return post({ type: "undecided" });
+
   const onSent = (done: number, total: number): void => post({ type: "sent", done, total });
   const source = encodeHex(sha256(bytes));
   async function send(correctionReason: string | undefined): ReturnType<typeof sendRecords> {

@@ -1,0 +1,27 @@
+/** Puts a title's entries in their order of priority, since the register ranks them in the order in which it gets them. */
+import type { OldEntry } from "@attestry/core/client";
+import { isDay } from "@attestry/core/register";
+import { UnreadableRowError } from "./mapping-question.ts";
+
+export interface RankedEntry extends OldEntry {
+  /** A number or a day, if the table has a column of priorities. It is empty if the entry needs one and has none. */
+  readonly rank?: string;
+}
+
+/** @throws UnreadableRowError unless the register would give each entry the priority that the table shows */
+export function orderEntries(entries: readonly RankedEntry[]): OldEntry[] {
+  const rankOf = ({ rank = "" }: RankedEntry): string => rank.padStart(10);
+  const rankedEntries = entries
+    .filter(({ rank }) => rank !== undefined)
+    .sort((a, b) => (rankOf(a) < rankOf(b) ? -1 : 1));
+
+  const ranks = rankedEntries.map(({ rank }) => rank as string);
+  const isClear = (rank: string, index: number): boolean => {
+    if (rank === "") return ranks.length === 1;
+    return isDay(rank) ? rank !== ranks[index - 1] : rank === String(index + 1);
+  };
+  if (!ranks.every(isClear)) throw new UnreadableRowError(["unclear-ranks", ranks.map((one) => one || "?").join(", ")]);
+
+  const otherEntries = entries.filter(({ rank }) => rank === undefined);
+  return [...rankedEntries.map(({ rank: _, ...entry }) => entry), ...otherEntries];
+}
