@@ -11,13 +11,14 @@ import { addExamplesHelp, addNotesHelp } from "../help.ts";
 import { type ApplyOptions, runApply } from "../register/apply.ts";
 import { addAppoint } from "../register/appoint.ts";
 import { type ApproveCommandOptions, approveApplication } from "../register/approve.ts";
+import { approveAll } from "../register/approve-all.ts";
 import { addCorrect } from "../register/correct-command.ts";
 import { addDataCommands } from "../register/data-commands.ts";
 import { addDayBook } from "../register/day-book.ts";
 import { addDocuments, parseApplicationNumber } from "../register/documents-commands.ts";
 import { addFind } from "../register/find-command.ts";
 import { addFollow } from "../register/follow-command.ts";
-import { addIdentify, approveAll } from "../register/identify-command.ts";
+import { addIdentify } from "../register/identify-command.ts";
 import { type ImportOptions, importTable } from "../register/import-table.ts";
 import { addOrder } from "../register/order-command.ts";
 import { addOwnRecordsCommands, writeDocument } from "../register/own-records-commands.ts";
@@ -49,7 +50,7 @@ interface Options extends ReadingOptions {
 }
 
 const importNotes: readonly string[] = [
-  "It reads a cell's stored value, not the rounded one that Excel shows. Hidden rows are read, and comments are not. " +
+  "It reads a workbook's cell as it shows. Hidden rows are read, and comments are not. " +
     "A cell that is merged across rows applies to each.",
   "NULL, N/A and a dash mean an empty cell, and so do the dates 0001-01-01, 1753-01-01 and 1899-12-30. A date with a " +
     "UTC time other than midnight is rejected; any other time of day is dropped.",
