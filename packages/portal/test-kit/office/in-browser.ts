@@ -71,7 +71,7 @@ function actionsOf(task: Task, { people }: Office): Action[] {
       // The form of a correction may expect a share to move.
       from: task.giver === undefined && rule.change.includes("move") ? "" : undefined,
       [record === undefined ? "holder-0-code" : "to-code"]: to && people[to].party,
-      parcels: record === undefined && to ? numbered(task.on) : undefined,
+      "new-parcel-0": record === undefined && to ? numbered(task.on) : undefined,
       kind: task.isOwn || isRequest ? undefined : kind,
       "whose-code": whose && whose !== task.by[0] ? people[whose].party : undefined,
       "whose-name": task.isOwn ? "Olive Owner" : task.forName,

@@ -245,8 +245,6 @@ export const words = {
     holders: "Who owns it",
     holder: (number: number): string => `Owner ${number}`,
     addHolder: "Another owner",
-    parcels: "Parcels",
-    parcelsHint: "Survey numbers, separated by commas",
     transferHeading: "Who gives, who receives",
     deceasedHolder: "Who has died",
     replacedHolder: "Whose place do you take?",

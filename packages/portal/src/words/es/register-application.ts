@@ -248,8 +248,6 @@ export const words: typeof en = {
     holders: "Quién es titular",
     holder: (number) => `Titular ${number}`,
     addHolder: "Otro titular",
-    parcels: "Parcelas",
-    parcelsHint: "Números de parcela del tasador, separados por comas",
     transferHeading: "Quién da, quién recibe",
     deceasedHolder: "Quién falleció",
     replacedHolder: "¿El lugar de quién ocupa?",

@@ -56,7 +56,7 @@ export interface ApplicationDraft {
   readonly rankedChargeIds: readonly string[];
   /** The holders of a new record. */
   readonly holders: readonly HolderInput[];
-  readonly parcels: string;
+  readonly parcels: readonly ParcelInput[];
   /** Related records, separated by commas. */
   readonly links: string;
   /** Records that are merged with this one. */
@@ -87,7 +87,7 @@ export const emptyDraft: ApplicationDraft = {
   fieldValues: {},
   rankedChargeIds: [],
   holders: [{ person: emptyPerson, share: "1/1" }],
-  parcels: "",
+  parcels: [{ number: "", area: "" }],
   links: "",
   mergedRecords: [],
   successors: [],

@@ -15,6 +15,7 @@ export type FormError =
   | "amount"
   | "holders"
   | "parts"
+  | "parcels"
   | "joined"
   | "links"
   | "request"

@@ -8,6 +8,7 @@ import { describeUnnamed } from "../party-name.tsx";
 import { formatTerm } from "../terms.ts";
 import { emptyPerson, type HolderInput } from "./application-draft.ts";
 import { FindOwnerByName } from "./find-owner-by-name.tsx";
+import { ParcelFields } from "./parcel-fields.tsx";
 import { readParty, readShare } from "./parse-input.ts";
 import type { FormPartProps, PartWithPeopleProps } from "./part-props.ts";
 import { PersonFields } from "./person-fields.tsx";
@@ -141,12 +142,13 @@ export function HoldersPart({ words, form, draft, errors, updateDraft }: FormPar
         />
       )}
       {form.hasParcels && (
-        <TextField
-          id="parcels"
-          label={apply.parcels}
-          hint={apply.parcelsHint}
-          value={draft.parcels}
-          onInput={(parcels) => updateDraft({ parcels })}
+        <ParcelFields
+          words={words}
+          id="new"
+          heading=""
+          parcels={draft.parcels}
+          showsErrors={errors.has("parcels")}
+          onChange={updateDraft}
         />
       )}
     </section>

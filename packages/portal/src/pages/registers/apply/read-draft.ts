@@ -24,7 +24,7 @@ import { timeZone } from "../../../office.ts";
 import type { ApplicationDraft, PersonInput } from "./application-draft.ts";
 import type { ChangeBuilder, FormContext, RequestedChange } from "./change-builder.ts";
 import { readHolders, readParty, readShare } from "./parse-input.ts";
-import { readSuccession } from "./read-succession.ts";
+import { isValidParcel, readParcels, readSuccession } from "./read-succession.ts";
 import { takerOf } from "./step-forms.ts";
 
 export function readDraft(draft: ApplicationDraft, formContext: FormContext): RequestedChange {
@@ -90,12 +90,13 @@ function readOpening({ form, draft, change, errors, setPartyName, partyOf }: Cha
     return party === undefined ? [] : setPartyName(party, nameOf(person));
   });
   if (parsedHolders.length < holders.length) errors.add("holders");
-  const parcels = readList(draft.parcels);
+  if (!draft.parcels.every(isValidParcel)) errors.add("parcels");
+  const parcels = readParcels(draft.parcels);
   change.push(
     {
       verb: "open",
       holders: parsedHolders,
-      ...(parcels.length > 0 && { parcels: parcels.map((number) => ({ number })) }),
+      ...(parcels.length > 0 && { parcels }),
     },
     ...names,
   );

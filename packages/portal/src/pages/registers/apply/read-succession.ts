@@ -48,6 +48,10 @@ export function lacksParcelNumber({ number, area }: ParcelInput): boolean {
   return number.trim() === "" && area.trim() !== "";
 }
 
+export function isValidParcel(parcel: ParcelInput): boolean {
+  return readArea(parcel.area) !== undefined && !lacksParcelNumber(parcel);
+}
+
 export function readParcels(inputs: readonly ParcelInput[]): Parcel[] {
   return inputs.flatMap(({ number, area }) =>
     number.trim() === "" ? [] : { number: tidyText(number), ...readArea(area) },
@@ -72,9 +76,7 @@ export function readSuccession({ form, draft, record, change, errors, hashValue 
   const outlines = [...draft.outlines, ...[record, ...draft.mergedRecords].flatMap(featuresOf)];
   const successors = draft.successors.map((successorInput, index): Successor => {
     const holders = readHolders(successorInput.holders);
-    const areParcelsValid = successorInput.parcels.every(
-      (parcel) => readArea(parcel.area) !== undefined && !lacksParcelNumber(parcel),
-    );
+    const areParcelsValid = successorInput.parcels.every(isValidParcel);
     if (holders.length < successorInput.holders.length || !areParcelsValid) errors.add("parts");
     const parcels = readParcels(successorInput.parcels);
     const place = tidyText(successorInput.place);

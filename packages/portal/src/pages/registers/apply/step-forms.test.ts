@@ -172,3 +172,15 @@ test("a reinstatement removes the note of the revocation, and keeps any other", 
   assert.deepEqual(readValues([...history, stepOf("revoke", "note")], { note: "Reinstated" }), ["note: Reinstated"]);
   assert.deepEqual(readValues([...history, stepOf("revoke")]), []);
 });
+
+test("a new title's area keeps its figure and unit, and a mistyped one stops the form", () => {
+  const rules = parseRules(landRules);
+  const context = { form: formOf(findForms(rules, undefined), "register"), rules, record: undefined, applicant: ana };
+  const read = (area: string) => readDraft({ ...emptyDraft, parcels: [{ number: "P1", area }] }, context);
+
+  const { change, errors } = read("0.50 acres");
+  assert.deepEqual(change.find((item) => item.verb === "open")?.parcels, [
+    { number: "P1", area: 2023, statedArea: "0.50 acres" },
+  ]);
+  assert.deepEqual([errors.has("parcels"), read("0.50").errors.has("parcels")], [false, true]);
+});

@@ -6,10 +6,11 @@ import { Checkbox, toggleItem } from "../../../parts/checkbox.tsx";
 import { ChoiceField, TextField } from "../../../parts/field.tsx";
 import { EntryLine } from "../record-state.tsx";
 import { formatTerm } from "../terms.ts";
-import { emptyPerson, type ParcelInput, type SuccessorInput } from "./application-draft.ts";
+import { emptyPerson, type SuccessorInput } from "./application-draft.ts";
 import { HolderFields } from "./holder-parts.tsx";
+import { ParcelFields } from "./parcel-fields.tsx";
 import type { PartWithPeopleProps } from "./part-props.ts";
-import { lacksParcelNumber, listInheritedEntries, readArea } from "./read-succession.ts";
+import { listInheritedEntries } from "./read-succession.ts";
 
 export interface SuccessorFieldsProps extends PartWithPeopleProps {
   /** Its index among the successors. */
@@ -97,59 +98,5 @@ export function SuccessorFields(props: SuccessorFieldsProps): VNode {
         </p>
       )}
     </fieldset>
-  );
-}
-
-interface ParcelFieldsProps {
-  readonly words: Pick<SuccessorFieldsProps["words"], "apply">;
-  /** The beginning of the inputs' ids. */
-  readonly id: string;
-  /** Tells a screen reader whose parcels these are. */
-  readonly heading: string;
-  readonly parcels: readonly ParcelInput[];
-  /** How many of the first rows are parcels that the record has. Emptying such a row's number removes the parcel. */
-  readonly presentCount?: number;
-  readonly showsErrors: boolean;
-  onChange(patch: { readonly parcels: readonly ParcelInput[] }): void;
-}
-
-export function ParcelFields(props: ParcelFieldsProps): VNode {
-  const { words, id, heading, parcels, presentCount = 0, showsErrors, onChange } = props;
-  const { apply } = words;
-  const { succession } = apply;
-  const updateParcel = (row: number, patch: Partial<ParcelInput>): void =>
-    onChange({ parcels: parcels.map((parcel, index) => (index === row ? { ...parcel, ...patch } : parcel)) });
-  return (
-    <>
-      {parcels.map(({ number, area }, row) => (
-        <div key={`parcel-${row}`} class="parcel-fields">
-          <TextField
-            id={`${id}-parcel-${row}`}
-            label={succession.parcel}
-            hint={succession.parcelHint}
-            error={
-              showsErrors && row >= presentCount && lacksParcelNumber({ number, area })
-                ? succession.parcelMissing
-                : undefined
-            }
-            value={number}
-            onInput={(input) => updateParcel(row, { number: input })}
-          />
-          <TextField
-            id={`${id}-area-${row}`}
-            label={succession.area}
-            hint=""
-            error={showsErrors && readArea(area) === undefined ? succession.areaInvalid : undefined}
-            value={area}
-            onInput={(input) => updateParcel(row, { area: input })}
-          />
-        </div>
-      ))}
-      <p>
-        <Button variant="unstyled" onClick={() => onChange({ parcels: [...parcels, { number: "", area: "" }] })}>
-          {succession.anotherParcel} <span class="usa-sr-only">{heading}</span>
-        </Button>
-      </p>
-    </>
   );
 }
