@@ -301,7 +301,7 @@ export async function losePhone(day: Day): Promise<() => Promise<void>> {
   const application = applicationOn(page);
   await approveAwaiting(day, people.senior, "New passkey for a lost one");
   await approveAtDesk(day, "land", "New passkey for a lost one", "You have approved");
-  await sees(day.desk.page, "no action is needed");
+  await sees(day.desk.page, "Anyone may still object.");
   await phone.open(renewed, "/registers/mine");
   await press(page, "Show with your passkey");
   await sees(page, "If no one objects, it is registered after");

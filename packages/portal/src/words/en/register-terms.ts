@@ -209,7 +209,7 @@ export const terms = {
     RESTRICTED: "An entry in the record blocks this change until its holder or a court allows it.",
     OBJECTION:
       "Someone objects. This application waits until they withdraw the objection, a registrar dismisses it, or a court overrules it. If the change takes a right from someone who has not signed, a registrar can dismiss the objection only after a clerk, conveyancer or court has approved the change.",
-    NOTICE: "Everyone has approved, and no action is needed. Anyone may still object.",
+    NOTICE: "No further approval is required. Anyone may still object.",
   },
   next: {
     approvals: (people: string): string => `Still to approve: ${people}.`,

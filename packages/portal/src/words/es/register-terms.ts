@@ -204,7 +204,7 @@ export const terms: typeof en = {
     RESTRICTED: "Una anotación de la inscripción impide este cambio hasta que lo permita su titular o un tribunal.",
     OBJECTION:
       "Alguien se opone. Debe retirar su oposición, o debe desestimarla un registrador o un tribunal. Si el cambio quita un derecho a quien no ha firmado, un registrador solo puede desestimarla después de que lo apruebe un funcionario de ventanilla, un agente de cierre o un tribunal.",
-    NOTICE: "Todos lo aprobaron y nadie tiene que hacer nada. Todavía puede oponerse cualquiera.",
+    NOTICE: "No se requieren más aprobaciones. Todavía puede oponerse cualquiera.",
   },
   next: {
     approvals: (people) => `Falta que apruebe: ${people}.`,
