@@ -64,7 +64,7 @@ test("an exported register imports again to the same records, and no spreadsheet
 
 test("a citizen shows that they were born before 2008, without revealing the date or the name", async (t) => {
   const home = temporaryHome(t);
-  writeFileSync(join(home, "births.csv"), "number;Name;Geburtsdatum\nB17;Ana Díaz;01.05.2007\n");
+  writeFileSync(join(home, "births.csv"), "number;name;date-of-birth\nB17;Ana Díaz;01.05.2007\n");
   assert.equal((await register(home, ["import", "births", "births.csv"])).imported, 1);
   const made = await register(home, ["credential", "births", "B17", "--out", "ana.sd-jwt", "--before", "2008"]);
   const names = made.shown.map(({ name }: Json) => name).sort();

@@ -27,12 +27,14 @@ test("an area is converted to square meters from any unit and with any decimal m
     ["1,5 ha", 15_000],
     ["12 a", 1200],
     ["26636.07 sq ft", 2475],
+    ["5,000 sq ft", 465],
     ["1.2505E3", 1251],
   ] as const)
     assert.equal(area(text), squareMetres, text);
   assert.equal(area("1.234", ["1.234", "12,5"]), 1234);
   assert.equal(area("1.234", ["1.234", "0.5"]), 1);
   assert.match(String(area("1.234")), /can be read in two ways/);
+  assert.match(String(area("5.000 sq ft")), /can be read in two ways/);
   assert.match(String(area("large")), /not a number of square meters/);
   assert.match(String(area("5 miles")), /not a number of square meters/);
 });

@@ -38,6 +38,8 @@ export function parseAreaCell(
 ): ParcelArea | { readonly reason: Reason; readonly isAmbiguous?: true } {
   const area = parseArea(text, decimalMark ?? ".");
   if (area === "unit") return { reason: [/\d\s*A$/.test(text) ? "acres-or-ares" : "not-an-area", text] };
-  if (decimalMark === undefined && /[.,]\d/.test(text)) return { reason: ["area-unclear", text], isAmbiguous: true };
+  // Nobody measures in thousandths of a square foot, so "5,000 sq ft" is clear.
+  const isClear = typeof area === "object" && /^\d+ sq (ft|yd)$/.test(area.statedArea ?? "");
+  if (decimalMark === undefined && /[.,]\d/.test(text) && !isClear) return { reason: ["area-unclear", text], isAmbiguous: true };
   return area === "figure" ? { reason: ["area-mark", text, decimalMark ?? "."] } : area;
 }

@@ -121,7 +121,7 @@ export const words = {
     heading: "Nothing can be imported yet",
     parts: (parts: string): string => `Choose a column, or “None”, for: ${parts}.`,
     columns: (columns: string): string =>
-      `Decide about these columns: ${columns}. If one names an owner, a share or a lender, choose it above. Keep or ignore the rest.`,
+      `Decide about these columns: ${columns}. If one belongs to a choice above, such as a second name, choose it there. Keep or ignore the rest.`,
   },
   rareParts: { joint: "Joint owners", key: "Owner’s key", entryKey: "Lender’s key" },
   holders: "Owners",

@@ -101,7 +101,7 @@ export const words: typeof en = {
     heading: "Todavía no se puede importar nada",
     parts: (parts) => `Elija una columna, o “Ninguna”, para: ${parts}.`,
     columns: (columns) =>
-      `Decida sobre estas columnas: ${columns}. Si una nombra a un titular, una participación o un acreedor, elíjala arriba. Conserve o ignore las demás.`,
+      `Decida sobre estas columnas: ${columns}. Si una corresponde a una opción de arriba, como un segundo nombre, elíjala allí. Conserve o ignore las demás.`,
   },
   rareParts: { joint: "Titulares en común", key: "Clave del titular", entryKey: "Clave del acreedor" },
   holders: "Titulares",

@@ -118,7 +118,7 @@ export function SampleRecords({ words, records, register }: SampleRecordsProps):
                   })),
                   ...Object.entries(otherFields).map(([name, value]) => ({
                     label: formatTerm(terms.fields, name),
-                    value: value.slice(0, 200),
+                    value: name === "confidential" ? words.answerTexts.seal([value]) : value.slice(0, 200),
                   })),
                 ]}
               />
