@@ -14,7 +14,7 @@ import {
 import type { Notary } from "@attestry/notary/internal/notary";
 import type { WebhookAlerts } from "./alerts/alert-webhooks.ts";
 import type { ApplicationOutcome } from "./applications/advance-application.ts";
-import { approveApplication, lodgeApplication, refuseApplication } from "./applications/application-actions.ts";
+import { lodgeApplication, refuseApplication } from "./applications/application-actions.ts";
 import {
   dismissObjection,
   fileObjection,
@@ -22,6 +22,7 @@ import {
   withdrawAsParty,
 } from "./applications/application-responses.ts";
 import { signersOf } from "./applications/approvals.ts";
+import { createApprover } from "./applications/approve-application.ts";
 import {
   acceptCourtOrder,
   endOrder,
@@ -67,7 +68,7 @@ import { browseNames } from "./views/browse-names.ts";
 import { countSteps, readDayBook } from "./views/day-book-view.ts";
 import { findStepsByDocument } from "./views/find-document-steps.ts";
 import { findNeighbours } from "./views/find-neighbours.ts";
-import { listApplications, listNews } from "./views/list-queries.ts";
+import { listApplications, listNews, readSetPage } from "./views/list-queries.ts";
 import { createOwnRecordService } from "./views/own-records.ts";
 import { showRecordStanding } from "./views/record-standing-view.ts";
 import { createRegisterView, type RegisterView } from "./views/register-view.ts";
@@ -92,9 +93,9 @@ export function createRegisters(
   async function runOperation(
     request: SignedRequest,
     operation: (context: RegisterContext) => Promise<ApplicationOutcome>,
+    requestContext = context.startRequest(),
   ): ApplicationResult {
     if (request.approval !== undefined) await checkKeysMayAct(signersOf([request.approval]));
-    const requestContext = context.startRequest();
     const [outcome, viewer] = await runIfVisible(requestContext, request, () => operation(requestContext));
     return createRegisterView(requestContext, request.register, viewer).showOutcome(
       outcome,
@@ -232,8 +233,21 @@ export function createRegisters(
     listApplications: async (register, query, viewer) => listApplications(context, viewOf(register, viewer), query),
     approve: (register, number, approval, viewer = anonymousViewer, answer) =>
       runOperation({ register, number, viewer, approval }, (context) =>
-        approveApplication(context, register, number, approval, answer),
+        createApprover(context, register)(number, approval, answer),
       ),
+    readSet(register, query, viewer) {
+      const requestContext = withCachedSecrets(context.startRequest());
+      return readSetPage(requestContext, createRegisterView(requestContext, register, viewer), query);
+    },
+    approveAll(register, approvals, viewer) {
+      const requestContext = context.startRequest();
+      const approve = createApprover(requestContext, register);
+      return Promise.allSettled(
+        approvals.map(({ application: number, ...approval }) =>
+          runOperation({ register, number, viewer, approval }, () => approve(number, approval), requestContext),
+        ),
+      );
+    },
     fileObjection: createResponseHandler("objection", fileObjection),
     refuseAsParty: createResponseHandler("refusal", refuseAsParty),
     withdraw: createResponseHandler("withdrawal", withdrawAsParty),
@@ -247,14 +261,16 @@ export function createRegisters(
       return view.showOutcome(await fileCorrection(context, register, number, correction), "step");
     },
     cancelImport(register, number, request, viewer) {
-      const view = viewOf(register, viewer);
-      return view.readWholeRecords(() => cancelImport(context, view, number, request));
+      const requestContext = context.startRequest();
+      const view = createRegisterView(requestContext, register, viewer);
+      return view.readWholeRecords(() => cancelImport(requestContext, view, number, request));
     },
     correctImport(register, options, correction, viewer) {
-      const view = viewOf(register, viewer);
+      const requestContext = context.startRequest();
+      const view = createRegisterView(requestContext, register, viewer);
       return view.readWholeRecords(() =>
         correctImport(
-          context,
+          requestContext,
           protectedNames,
           view,
           options.records,

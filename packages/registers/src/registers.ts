@@ -72,7 +72,7 @@ import type { RecoveryRecorder } from "./rules/recovery/office-recovery.ts";
 import type { RegisterContext } from "./store/state/register-context.ts";
 import type { StrangerLimits } from "./store/state/stranger-quota.ts";
 import type { DocumentSteps } from "./views/find-document-steps.ts";
-import type { ApplicationPage, NewsQuery } from "./views/list-queries.ts";
+import type { ApplicationPage, NewsQuery, SetPage } from "./views/list-queries.ts";
 import type { OwnRecordService } from "./views/own-records.ts";
 import type { StandingQuery } from "./views/record-standing-view.ts";
 import type { LinkingRecords, SearchResult } from "./views/search-register.ts";
@@ -170,6 +170,13 @@ export interface RegisterOperations extends OwnRecordService {
   ): ApplicationResult;
   getApplication(register: string, number: number, viewer: Viewer): ApplicationResult;
   listApplications(register: string, query: ApplicationQuery, viewer: Viewer): Promise<ApplicationPage>;
+  readSet(register: string, query: ApplicationQuery, viewer: Viewer): Promise<SetPage>;
+  /** As `approve`, with a result for each approval. */
+  approveAll(
+    register: string,
+    approvals: readonly (WrittenApproval & { readonly application: number })[],
+    viewer: Viewer,
+  ): Promise<PromiseSettledResult<Shown<ApplicationState>>[]>;
   /** @throws VERIFY_SIGNATURE, MALFORMED_KEY, CONFLICT_EXISTS when it is already decided */
   approve(
     register: string,

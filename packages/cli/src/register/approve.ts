@@ -88,10 +88,10 @@ export function checkSameStep(signed: ApplicationState, answer: ApplicationState
 export function withAnswerHint(application: ApplicationState): (error: unknown) => never {
   return (error) => {
     if (!isAttestryError(error) || error.code !== "POLICY_QUESTION") throw error;
-    const command = `${formatApproveCommand(application)} --answer TEXT --key KEY.pem --expect ${stepOf(application).hash}`;
-    throw new AttestryError(error.code, `${error.message} Give it with: ${command}`, {
-      data: error.data,
-      cause: error,
-    });
+    throw new AttestryError(error.code, addAnswerHint(error.message, application), { data: error.data, cause: error });
   };
+}
+
+export function addAnswerHint(question: string, application: ApplicationState): string {
+  return `${question} Give it with: ${formatApproveCommand(application)} --answer TEXT --key KEY.pem --expect ${stepOf(application).hash}`;
 }

@@ -48,12 +48,25 @@ export async function describeApplication(
   client: RegisterClient,
   register: string,
   number: number,
-  knownRules?: Rules,
 ): Promise<DescribedApplication> {
   const application = await client.application(register, number);
+  const rules = await fetchRules(client, register);
+  const storedRecord = await findRecord(client, register, application.record);
+  const effect = await findLedgerEffect(client, application, rules);
+  return describeFetched({ application, rules, storedRecord, effect, profile: await findProfile(client, register) });
+}
+
+interface FetchedApplication {
+  readonly application: ApplicationState;
+  readonly rules: Rules;
+  readonly profile: Profile | undefined;
+  readonly storedRecord: CurrentRecord | undefined;
+  readonly effect: LedgerEffect | undefined;
+}
+
+export function describeFetched(fetched: FetchedApplication): DescribedApplication {
+  const { application, rules, profile, effect, storedRecord = emptyRecordOf(application.record) } = fetched;
   const { step } = stepOf(application);
-  const rules = knownRules ?? (await fetchRules(client, register));
-  const storedRecord = await findRecord(client, register, step.record);
   const { holders, entries } = storedRecord;
   const withName = <T extends { readonly party?: string | undefined }>(item: T): T => ({
     name: application.names?.find(({ party }) => party === item.party)?.name,
@@ -78,14 +91,13 @@ export async function describeApplication(
     ...describeChangesSince(application, isFullRecord(storedRecord) ? storedRecord.steps : []),
     ...affects.map((other) => `${describePending(other)} will then need its approvals again`),
   ];
-  const effect = await findLedgerEffect(client, application, rules);
   return {
     application,
     step,
     ledgerEffect: effect?.status,
     description: {
       ...description,
-      ...describeRemarks(rules, await findProfile(client, register), step, application.values),
+      ...describeRemarks(rules, profile, step, application.values),
     },
     shown: { ...withEffect(describeStep(step, application.values), effect?.lines), notes },
   };
@@ -153,8 +165,11 @@ export function formatApplicationFor(
 
 /** Fetches the record. If it does not exist yet, returns an empty one with version 0 for the step to open. */
 export function findRecord(client: RegisterClient, register: string, number: string): Promise<CurrentRecord> {
-  const emptyRecord: CurrentRecord = { number, version: 0, holders: [], entries: [], parcels: [] };
-  return client.record(register, number).catch(fallbackIf(hasCode("NOT_FOUND"), emptyRecord));
+  return client.record(register, number).catch(fallbackIf(hasCode("NOT_FOUND"), emptyRecordOf(number)));
+}
+
+function emptyRecordOf(number: string): CurrentRecord {
+  return { number, version: 0, holders: [], entries: [], parcels: [] };
 }
 
 export function isFullRecord(record: CurrentRecord): record is RegisterRecord {

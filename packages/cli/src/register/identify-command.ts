@@ -1,14 +1,7 @@
-/** `attestry register identify`, `approve --all`: a person or bank gets one key for all their titles and liens. */
+/** `attestry register identify`: a person or bank gets one key for all their titles and liens. */
 import { AttestryError, type Signer } from "@attestry/core";
-import {
-  type ApplicationState,
-  type NamedParty,
-  type RegisterClient,
-  recordStateOf,
-  withinRate,
-} from "@attestry/core/client";
-import { isSameSet } from "@attestry/core/internal/register";
-import { approveEach, checkEffectMatches, listEffectInputs, listSet, stepOf } from "@attestry/core/internal/signing";
+import { type ApplicationState, type NamedParty, type RegisterClient, recordStateOf } from "@attestry/core/client";
+import { listEffectInputs, stepOf } from "@attestry/core/internal/signing";
 import {
   draftIdentification,
   identifyingStep,
@@ -23,14 +16,15 @@ import { addExamplesHelp } from "../help.ts";
 import { addOptions, type OptionsOf } from "../option-table.ts";
 import { addAdministratorOptions } from "../settings/administrator-token.ts";
 import { addIdentityOptions } from "../settings/identity.ts";
-import { type Output, sanitize } from "../terminal/output.ts";
+import { sanitize } from "../terminal/output.ts";
 import { describeOwnStep, hashInstruments, submitDraft } from "./apply.ts";
-import { checkNotWithheld, showApproval, signAndApprove, withAnswerHint } from "./approve.ts";
-import { type DescribedApplication, describeApplication, fetchRules } from "./describe-application.ts";
+import { signAndApprove } from "./approve.ts";
+import { printStates } from "./approve-all.ts";
+import { fetchRules } from "./describe-application.ts";
 import { readDocuments, storeDocuments } from "./documents-commands.ts";
 import { waitForIndex } from "./find-command.ts";
 import { parseParty } from "./parse-party.ts";
-import { connectParty, loadSigner, type ReadingOptions } from "./party-session.ts";
+import { loadSigner, type ReadingOptions } from "./party-session.ts";
 import { formatApproveCommand } from "./print-application.ts";
 import { addRegisterOptions, createRoleClient } from "./register-client.ts";
 import { addReviewOptions, combineHashes, createReview, type Review } from "./review.ts";
@@ -186,57 +180,4 @@ function selectParties(
 
 function describeParty({ name, party, holder, entries, place }: NamedParty): string {
   return `${name}${isByName(party) ? "" : ` (key ${party.slice(0, 16)}…)`}, ${[...(holder ? ["holder"] : []), ...entries].join(" and ")}${place === undefined ? "" : ` (${place})`}`;
-}
-
-/** Approves an application, and the others of its set: an identification, or the corrections of an import. */
-export async function approveAll(
-  register: string,
-  number: number,
-  options: ReadingOptions,
-  review: Review,
-): Promise<ExitCode> {
-  const { output } = review;
-  const { signer, client } = await connectParty(options, output);
-  const rules = await fetchRules(client, register);
-  const firstStep = stepOf(await client.application(register, number)).step;
-  if (!isSameSet(rules, firstStep, firstStep))
-    throw new AttestryError(
-      "USAGE",
-      `--all is for identifications and for the corrections of a whole import. Approve application ${number} without it.`,
-    );
-  const numbers = await listSet(client, register, number);
-  if (numbers.length === 0) throw new AttestryError("NOT_FOUND", `Nothing is pending with application ${number}.`);
-  const related: DescribedApplication[] = [];
-  for (const relatedNumber of numbers) {
-    const described = await withinRate(() => describeApplication(client, register, relatedNumber, rules));
-    if (!isSameSet(rules, firstStep, described.step))
-      throw new AttestryError(
-        "VERIFY_DIGEST",
-        `Application ${relatedNumber} is not part of this set. Nothing was signed.`,
-      );
-    checkNotWithheld(described.application);
-    checkEffectMatches(described.application, described.ledgerEffect);
-    related.push(described);
-  }
-  review.bind(combineHashes(related.map(({ application }) => stepOf(application).hash)));
-  for (const described of related) showApproval(described, review);
-  if (!(await review.confirm())) return review.finish({ applications: related.map(({ application }) => application) });
-  const applications: ApplicationState[] = [];
-  const errors = await approveEach(related, async ({ application }) => {
-    const state = await withinRate(() => signAndApprove(client, application, signer)).catch(
-      withAnswerHint(application),
-    );
-    applications.push(state);
-  });
-
-  output.printJson({ applications, unsigned: errors.map(({ code, message }) => ({ code, message })) });
-  const exitCode = printStates(applications, output);
-  for (const { message } of errors) output.line(`${output.style("red", "✗")} ${sanitize(message)}`);
-  return errors.length > 0 ? 1 : exitCode;
-}
-
-function printStates(applications: readonly ApplicationState[], output: Output): ExitCode {
-  for (const { application, record, state, message } of applications)
-    output.line(sanitize(`Application ${application} on ${record}: ${state}. ${message}`).trimEnd());
-  return applications.some(({ state }) => state === "refused") ? 1 : 0;
 }

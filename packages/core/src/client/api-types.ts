@@ -311,6 +311,17 @@ export interface ApplicationWarning {
   readonly records?: readonly string[];
 }
 
+/** The approved applications, and the errors of the others */
+export interface ApprovedSet {
+  readonly applications: readonly ApplicationState[];
+  readonly unsigned: readonly {
+    readonly application: number;
+    readonly code: "POLICY_QUESTION" | "CONFLICT_EXISTS" | "VERIFY_SIGNATURE" | "UNAVAILABLE_MISMATCH";
+    readonly message: string;
+    readonly data: Readonly<Record<string, unknown>>;
+  }[];
+}
+
 /** A field as the log has it, and as it is stored */
 export interface AuditDifference {
   /** A code, such as holders, amount or fields */
@@ -1097,7 +1108,7 @@ export interface FeedRefusalPage {
 export interface FeedSettings {
   /** Where its records go: the register of its name, or the vault's cases */
   readonly target: "register" | "cases";
-  /** What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, nothing changes */
+  /** What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, a public register changes to `proofs` */
   readonly publishes?: "proofs" | "records";
   /** The name of a folder in the notary's folder for feeds: letters, digits, hyphens and underscores */
   readonly folder?: string;
@@ -2495,6 +2506,15 @@ export interface SearchFilter {
   readonly to?: string;
   /** How many records; default: 50 */
   readonly most?: number;
+}
+
+/** Applications with their records; the last page has no `next` */
+export interface SetPage {
+  readonly applications: readonly ApplicationState[];
+  readonly records: readonly RegisterRecord[];
+  readonly next?: number;
+  /** Why the notary may lack entries of its log; the answer may then be out of date */
+  readonly behind?: string;
 }
 
 /** What the public no longer sees of an instrument. `hidden`, if given, replaces the earlier areas */

@@ -1,10 +1,9 @@
-import { type AttestryError, isAttestryError } from "../errors.ts";
 import type { ApplicationPage } from "./api-types.ts";
 import { withinRate } from "./batched-notary.ts";
 import type { RegisterClient } from "./register-client.ts";
 
 /** The numbers of the pending applications that identify one person or correct one import with this one, oldest first. */
-export async function listSet(client: RegisterClient, register: string, application: number): Promise<number[]> {
+async function listSet(client: RegisterClient, register: string, application: number): Promise<number[]> {
   const numbers: number[] = [];
   for (let cursor: number | undefined = Number.MAX_SAFE_INTEGER; cursor !== undefined;) {
     const query = { with: application, before: cursor };
@@ -13,23 +12,6 @@ export async function listSet(client: RegisterClient, register: string, applicat
     cursor = page.next;
   }
   return numbers.reverse();
-}
-
-/** Resolves to the errors of those that need an answer or were decided meanwhile, which do not hold up the others. */
-export async function approveEach<T>(
-  items: readonly T[],
-  approve: (item: T) => Promise<void>,
-): Promise<AttestryError[]> {
-  const errors: AttestryError[] = [];
-  for (const item of items) {
-    try {
-      await approve(item);
-    } catch (error) {
-      if (!isAttestryError(error) || !["POLICY_QUESTION", "CONFLICT_EXISTS"].includes(error.code)) throw error;
-      errors.push(error);
-    }
-  }
-  return errors;
 }
 
 /** Refuses all of a set as a registrar, and resolves to their number. After an error, call it again. */

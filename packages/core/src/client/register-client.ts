@@ -13,6 +13,7 @@ import type {
   ApplicationPage,
   ApplicationQuery,
   ApplicationState,
+  ApprovedSet,
   CourtOrder,
   ExtractStatus,
   FoundRecord,
@@ -33,6 +34,7 @@ import type {
   RulesChange,
   RulesProposal,
   RulesUpdate,
+  SetPage,
   VersionStatus,
 } from "./api-types.ts";
 import { createSend, type HttpOptions, type Send } from "./http.ts";
@@ -79,6 +81,10 @@ export interface RegisterClient extends CaseworkClient {
   applications(register: string, query?: ApplicationQuery): Promise<ApplicationPage>;
   /** @param answer an official's answer to the question of POLICY_QUESTION */
   approve(register: string, application: number, approval: Approval, answer?: string): Promise<ApplicationState>;
+  /** As `applications` with the query `with`, but each application is whole, and comes with its record. */
+  readSet(register: string, application: number, query?: Pick<ApplicationQuery, "party" | "before">): Promise<SetPage>;
+  /** Takes up to 50 approvals, by the numbers of their applications. */
+  approveAll(register: string, approvals: ReadonlyMap<number, Approval>): Promise<ApprovedSet>;
   /**
    * @param approval a signature of the "refusal" by somebody whose approval the step needs; without it the role
    * registrar is required
@@ -255,15 +261,8 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
     },
     walletOffer: (register, number) => postJson(send, `${recordPath(register, number)}/wallet-offer`, {}),
     registers: () => getList(send, "/v1/registers", "registers"),
-    async record(register, number) {
-      const record = await getJson<RegisterRecord>(send, recordPath(register, number), membersOfRegisterRecord());
-      checkAgreement(`record ${number}`, {
-        number: record.number === String(number),
-        register: record.register === register,
-        share: record.holders.every(({ share }) => /^\d{1,16}\/[1-9]\d{0,15}$/.test(share)),
-      });
-      return record;
-    },
+    record: async (register, number) =>
+      checkRecord(await getJson(send, recordPath(register, number), membersOfRegisterRecord()), register, number),
     find: (register, filter) => getList(send, registerPath(register, `/records?${toSearchParams(filter)}`), "records"),
     rules: (register) => getJson(send, registerPath(register, "/rules"), membersOfRegisterRules()),
     search: async (register, text) => (await casework.lookUp(register, text)).records,
@@ -286,6 +285,27 @@ export function createRegisterClient(options: RegisterClientOptions): RegisterCl
       (await loadChecks()).checkApplication(await casework.ask(register, number, text), register, number),
     approve: (register, number, approval, answer) =>
       postToApplication(register, number, "/approvals", { ...writeApproval(approval), answer }),
+    async readSet(register, number, query = {}) {
+      const path = applicationPath(register, number, `/set?${toSearchParams(query)}`);
+      const page = await getJson<SetPage>(send, path, {
+        applications: v.array(v.unknown()),
+        records: v.array(v.object(membersOfRegisterRecord())),
+      });
+      const { checkApplication } = await loadChecks();
+      for (const application of page.applications) checkApplication(application, register);
+      for (const record of page.records) checkRecord(record, register, record.number);
+      return page;
+    },
+    async approveAll(register, signed) {
+      const approvals = [...signed].map(([application, approval]) => ({ application, ...writeApproval(approval) }));
+      const members = { applications: v.array(v.unknown()), unsigned: v.array(v.object({ message: v.string() })) };
+      const answer = await postJson<ApprovedSet>(send, registerPath(register, "/approvals"), { approvals }, members);
+      const { checkApplication } = await loadChecks();
+      const answered = [...answer.applications.map((one) => checkApplication(one, register)), ...answer.unsigned];
+      const numbers = new Set(answered.map(({ application }) => application));
+      checkAgreement("your approvals", { numbers: numbers.symmetricDifference(signed).size === 0 });
+      return answer;
+    },
     refuse: (register, number, reason, approval) =>
       postToApplication(register, number, "/refusal", {
         reason,
@@ -387,4 +407,13 @@ function loadChecks(): Promise<typeof import("./served-steps.ts")> {
 
 function encodeSignedReason({ reason, approval }: SignedReason): WrittenApproval & { readonly reason: string } {
   return { reason, ...writeApproval(approval) };
+}
+
+function checkRecord(record: RegisterRecord, register: string, number: string): RegisterRecord {
+  checkAgreement(`record ${number}`, {
+    number: record.number === String(number),
+    register: record.register === register,
+    share: record.holders.every(({ share }) => /^\d{1,16}\/[1-9]\d{0,15}$/.test(share)),
+  });
+  return record;
 }

@@ -10,7 +10,7 @@ export {
   readSignedValues,
   type StepDescription,
 } from "../register/describe-step.ts";
-export { approveEach, listSet, refuseSet } from "./application-set.ts";
+export { refuseSet } from "./application-set.ts";
 export { checkAgreement } from "./json-requests.ts";
 export {
   checkEffectMatches,

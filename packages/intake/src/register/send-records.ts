@@ -9,7 +9,7 @@ import type { RefusedRow } from "./row-reader.ts";
 const maxBatchRecords = 4000;
 const maxBatchChars = 4_000_000;
 /** Filing a correction takes much longer than importing a record. */
-const maxCorrectedRecords = 50;
+const maxCorrectedRecords = 200;
 /** How many planning steps run before yielding to the event loop: a few milliseconds of work. */
 const stepsPerTick = 200;
 

@@ -19,6 +19,7 @@ import {
   type WrittenApproval,
   writeApproval,
 } from "@attestry/core/register";
+import { alwaysAwaited, inChunks } from "@attestry/platform/internal/system";
 import type { AcceptedStep, LedgerStepRequest } from "../ledger/register-ledgers.ts";
 import { findLastingPapers } from "../records/lasting-papers.ts";
 import { findOutdatedCopies } from "../records/outdated-copies.ts";
@@ -37,6 +38,7 @@ import { toApprovalInput } from "./approvals.ts";
 import { describeComparisons, findBrokenComparisons } from "./compare-dates.ts";
 import { awaitingClockStatus, decideOnConfirmedTime } from "./confirmed-time.ts";
 import { applyCourtStep } from "./court-steps.ts";
+import { decideTogether, maxPageSize, valuesOf } from "./decide-together.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { findSupportingOrders } from "./orders-in-force.ts";
 import { keepInQueue, reviseIfOvertaken } from "./overtaken.ts";
@@ -68,13 +70,20 @@ export async function reevaluatePending(tx: WriteLock, register: string, records
 
 /** Re-evaluates those of the applications that are still pending. The transaction must lock all registers. */
 export async function reevaluateInOrder(tx: WriteLock, register: string, numbers: readonly number[]): Promise<void> {
-  for (const number of numbers) {
-    const reevaluateOne = async (): Promise<void> => {
-      // Deciding an earlier application may have changed this one.
-      const application = await tx.reader.readApplication(register, number);
-      if (application !== undefined && isPending(application)) await advanceApplication(tx, application);
-    };
-    await reevaluateOne().catch(skipMismatch(undefined));
+  const readPending = async (number: number): Promise<RegisterApplication | undefined> => {
+    const application = await tx.reader.readApplication(register, number);
+    return application && isPending(application) ? application : undefined;
+  };
+  // Deciding an earlier application may have changed this one.
+  const reevaluate = async ({ number }: RegisterApplication): Promise<unknown> => {
+    const application = await readPending(number);
+    return application && advanceApplication(tx, application);
+  };
+
+  for await (const page of inChunks(numbers, maxPageSize, alwaysAwaited)) {
+    const read = await Array.fromAsync(page, (number) => readPending(number).catch(skipMismatch(undefined)));
+    const pending = read.filter((application) => application !== undefined);
+    valuesOf(await decideTogether(tx, pending, (one) => reevaluate(one).catch(skipMismatch(undefined))));
   }
 }
 

@@ -3,31 +3,23 @@
  * require, and is registered with the last one. Signers need no account: the signature identifies them.
  */
 
-import { AttestryError, decodeBase64Url, sha256 } from "@attestry/core";
+import { AttestryError, decodeBase64Url } from "@attestry/core";
 import type { RegisterValue } from "@attestry/core/client";
 import { isCorrectionName } from "@attestry/core/internal/register";
 import {
-  type Approval,
-  checkApprovals,
   encodeStep,
   fieldDigest,
   type Hash,
   hashesIn,
   parcelsIn,
   parseStep,
-  partyOf,
-  type RegisterParty,
-  type Rules,
-  readApproval,
   recordsOf,
   type Step,
-  type WrittenApproval,
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import { findFieldFault, findStorageFault, newNumbersOf } from "../fields/field-faults.ts";
 import type { Viewer } from "../model/viewer.ts";
 import { readRecordsForAccessCheck } from "../records/audience/hide-damage.ts";
-import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
 import { anonymousViewer, withParties } from "../records/audience/viewer.ts";
 import { mayCheckAgainstRecords, seesAllRecords } from "../records/audience/viewer-grants.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
@@ -38,7 +30,6 @@ import {
   isDecided,
   type ReasonCode,
   type RegisterApplication,
-  stepHashOf,
   transition,
   unsignedTtlSeconds,
 } from "../store/state/application-state.ts";
@@ -52,23 +43,14 @@ import { addCommitment } from "./add-commitment.ts";
 import {
   type ApplicationOutcome,
   advanceApplication,
-  advanceInIsolation,
   approveAsNotary,
   reevaluateAfter,
-  reevaluatePending,
-  reevaluateWaiting,
 } from "./advance-application.ts";
 import { assignNumbers } from "./assign-numbers.ts";
 import { checkDates } from "./compare-dates.ts";
 import { checkFreezable } from "./court-steps.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
-import { withAnswer } from "./questions.ts";
-import { checkNotRemoved } from "./removed-signers.ts";
-import { evictUnlisted, withSignature } from "./stranger-applications.ts";
-import { redoesWholeImport } from "./takings/whole-import.ts";
-
-/** How long the last signer waits for the ledger; after that the application is reported as in progress. */
-const ledgerTimeoutMs = 3000;
+import { evictUnlisted } from "./stranger-applications.ts";
 
 /**
  * Accepts and numbers an application; the applicant signs the returned step.
@@ -117,24 +99,19 @@ export async function applyAsNotary(
   values: readonly RegisterValue[],
   prepare = async (application: RegisterApplication): Promise<RegisterApplication> => application,
 ): Promise<ApplicationOutcome> {
-  const received = await receiveApplication(
-    tx,
-    { ...draft, applicant: tx.notaryParty },
-    values,
-    withParties(anonymousViewer, [tx.notaryParty]),
-  );
-  const { application } = received;
-  if (isDecided(application)) return received;
-  return advanceApplication(tx, {
-    ...(await prepare(application)),
-    approvals: [await approveAsNotary(tx, application)],
-  });
+  const received = await receiveApplication(tx, { ...draft, applicant: tx.notaryParty }, values, notaryAsSender(tx));
+  return isDecided(received.application) ? received : signAsNotary(tx, await prepare(received.application));
 }
 
-/**
- * Numbers and stores a new application. One that could never be registered is refused at once, and is not stored. If
- * the sender may not see the record, the answer does not depend on the record's state.
- */
+export function notaryAsSender({ notaryParty }: ReadContext): Viewer {
+  return withParties(anonymousViewer, [notaryParty]);
+}
+
+export async function signAsNotary(tx: WriteLock, application: RegisterApplication): Promise<ApplicationOutcome> {
+  return advanceApplication(tx, { ...application, approvals: [await approveAsNotary(tx, application)] });
+}
+
+/** Numbers and stores a new application. One that could never be registered is refused at once, and is not stored. */
 async function receiveApplication(
   tx: WriteLock,
   draft: Step,
@@ -143,6 +120,37 @@ async function receiveApplication(
   clientIp?: string,
   shouldAssignNumbers = false,
 ): Promise<ApplicationOutcome> {
+  const { secrets, toApplication } = await examineDraft(tx, draft, values, sender, shouldAssignNumbers);
+  return tx.withNextNumber(draft.register, async (number) => {
+    const outcome = await toApplication(number);
+    const { application } = outcome;
+    if (isDecided(application)) return outcome;
+
+    // Expired applications are deleted only after the number was assigned, so that their numbers are not reused.
+    await tx.dropUnsigned(tx.now() - tx.unconfirmedSeconds() - unsignedTtlSeconds);
+    tx.strangerQuota.countStored(
+      application,
+      application.bytes.length + Buffer.byteLength(JSON.stringify(values)),
+      clientIp,
+    );
+    return { ...outcome, application: await tx.putApplication(application, application, secrets) };
+  });
+}
+
+interface ExaminedDraft {
+  readonly secrets: readonly EncryptedSecret[];
+  /** The application with that number, received or refused. */
+  toApplication(number: number): Promise<ApplicationOutcome>;
+}
+
+/** Stores nothing. If the sender may not see the record, the result does not depend on the record's state. */
+export async function examineDraft(
+  tx: WriteLock,
+  draft: Step,
+  values: readonly RegisterValue[],
+  sender: Viewer,
+  shouldAssignNumbers = false,
+): Promise<ExaminedDraft> {
   const { rules } = tx.ruleBook.current(draft.register);
   const fault =
     findStorageFault(newNumbersOf(draft), values, parcelsIn(draft.change)) ??
@@ -163,7 +171,8 @@ async function receiveApplication(
   const accessRecords = await readRecordsForAccessCheck(tx, rules, draft);
   const canSeeRecords = mayCheckAgainstRecords(rules, sender, draft, accessRecords);
   if (canSeeRecords) await evaluator.prefetch(recordsOf(draft));
-  return tx.withNextNumber(draft.register, async (number) => {
+
+  async function toApplication(number: number): Promise<ApplicationOutcome> {
     const datedStep = { ...draft, at: { number, time: tx.now() } };
     const numberedStep = shouldAssignNumbers
       ? await assignNumbers(tx, rules, datedStep, !seesAllRecords(rules, sender))
@@ -175,15 +184,9 @@ async function receiveApplication(
       const { reason: code, message } = decision;
       return { application: transition(application, { state: "refused", code, message }), decision };
     }
-    // Expired applications are deleted only after the number was assigned, so that their numbers are not reused.
-    await tx.dropUnsigned(tx.now() - tx.unconfirmedSeconds() - unsignedTtlSeconds);
-    tx.strangerQuota.countStored(
-      application,
-      application.bytes.length + Buffer.byteLength(JSON.stringify(values)),
-      clientIp,
-    );
-    return { application: await tx.putApplication(application, application, secrets), ...commitment };
-  });
+    return { application, ...commitment };
+  }
+  return { secrets, toApplication };
 }
 
 /**
@@ -203,76 +206,6 @@ async function encryptValues(
     throw new AttestryError("MALFORMED_STEP", `The change has no hash of the value supplied for "${field}".`);
   });
   return [...new Map(encrypted).values()]; // without duplicates
-}
-
-/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, POLICY_QUESTION, NOT_FOUND, CONFLICT_EXISTS when it is already decided */
-export async function approveApplication(
-  context: RegisterContext,
-  register: string,
-  number: number,
-  writtenApproval: WrittenApproval,
-  answer?: string,
-): Promise<ApplicationOutcome> {
-  const pendingApplication = await requireUndecided(context, register, number);
-  const { step, bytes } = pendingApplication;
-  const { rules } = context.ruleBook.current(register);
-  const approval = readApproval(writtenApproval);
-  const party = partyOf(approval.key);
-  await checkApproval(pendingApplication, approval, rules);
-  if (
-    step.ledger !== undefined &&
-    context.ledgers.ledgerOf(register)?.canCheck(rules, sha256(bytes), approval) === false
-  )
-    throw new AttestryError(
-      "POLICY_LEDGER",
-      "The register's ledger cannot check that signature. Sign with a P-256 key (ES256), or with a passkey of another browser.",
-      { data: { reason: "signature" } },
-    );
-  await checkNoLedgerMismatch(context, step);
-  await evictUnlisted(context);
-  const outcome = await context.transact(async (tx) => {
-    await checkNotRemoved(tx, step, party);
-    const current = await requireUndecided(tx, register, number);
-    if (stepHashOf(current) !== stepHashOf(pendingApplication)) throw outdatedSignatureError(number, party);
-    const application = await withAnswer(tx, current, party, answer);
-    const advanced = await advanceInIsolation(tx, await withSignature(tx, application, writtenApproval));
-    // The other corrections of the import have waited for this approval.
-    const isApproved = ["registered", "submitted"].includes(advanced.application.state);
-    if (isApproved && (await redoesWholeImport(tx, rules, step))) await reevaluatePending(tx, register);
-    return advanced;
-  }, step);
-  if (outcome.application.state === "submitted") {
-    await context.ledgers.idle(ledgerTimeoutMs);
-    return { application: await requireApplication(context, register, number) };
-  }
-  if (isDecided(outcome.application)) await reevaluateWaiting(context, step);
-  return outcome;
-}
-
-/**
- * Checks the approval's signature. A client without a pass gets only the placeholder for a stranger's step, and may
- * sign that by mistake. The error then tells the user what to do.
- */
-async function checkApproval(
-  application: RegisterApplication,
-  approval: Approval,
-  { page: passkeyOrigin }: Rules,
-): Promise<void> {
-  await checkApprovals(stepHashOf(application), [approval], passkeyOrigin, "background").catch(
-    async (error: unknown) => {
-      const wasOvertaken = application.notes?.some(({ kind }) => kind === "overtaken") === true;
-      await checkApprovals(placeholderStepHash(application.step), [approval], passkeyOrigin).catch(() =>
-        Promise.reject(wasOvertaken ? outdatedSignatureError(application.number, partyOf(approval.key)) : error),
-      );
-      const message = `That signature is of the stand-in that the public gets for application ${application.number}. Read the application with your key's pass, and sign again. "attestry register approve" does that.`;
-      throw new AttestryError("VERIFY_SIGNATURE", message, { data: { party: partyOf(approval.key) } });
-    },
-  );
-}
-
-function outdatedSignatureError(number: number, party: RegisterParty): AttestryError {
-  const message = `That signature is not for application ${number} as it is now. Read the application again, and approve it if you still agree.`;
-  return new AttestryError("VERIFY_SIGNATURE", message, { data: { party } });
 }
 
 /** An officer refuses the application, with a reason. @throws NOT_FOUND, CONFLICT_EXISTS when it is already decided */

@@ -73,6 +73,8 @@ export type DescribeApplication = (
 /** Describes applications as the rules evaluate them now. */
 export function createDescriber(context: ReadContext, rules: Rules): DescribeApplication {
   const evaluator = createEvaluator(context, rules);
+  // A request may describe an application twice: by itself, and on its record.
+  const decisions = new WeakMap<RegisterApplication, Promise<Decision>>();
   return async (application, warningCodes = []) => {
     const state = toApplicationState(application);
     if (isDecided(application))
@@ -81,7 +83,9 @@ export function createDescriber(context: ReadContext, rules: Rules): DescribeApp
         : state;
     const { number, step } = application;
     const approvalInput = toApprovalInput(application);
-    const decisionByClock = await evaluator.evaluate(step, approvalInput);
+    const decisionByClock = await decisions.getOrInsertComputed(application, () =>
+      evaluator.evaluate(step, approvalInput),
+    );
     const evaluateAt = (time: number) =>
       createEvaluator({ ...context, now: () => time }, rules).evaluate(step, approvalInput);
     const confirmed = await decideOnConfirmedTime(context, step, decisionByClock, evaluateAt);

@@ -11,7 +11,7 @@ import { correctionError } from "./correction-error.ts";
 import { fileSet, readVisibleHistory, type SetMember } from "./correction-set.ts";
 
 /** How many of the register's records one request looks at. A busy database must file them before the client times out. */
-const pageSize = definePageSize(50);
+const pageSize = definePageSize(200);
 
 /** Files one page. Records that are hidden from the viewer are left out. @throws NOT_FOUND, MALFORMED_REQUEST */
 export async function cancelImport(

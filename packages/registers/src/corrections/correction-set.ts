@@ -8,12 +8,15 @@ import type { CanceledImport, FiledCorrections } from "@attestry/core/client";
 import { type ChangeDraft, createChangeDraft } from "@attestry/core/internal/draft";
 import { parseStepMeaning } from "@attestry/core/internal/register";
 import type { Hash, RecordState, Step } from "@attestry/core/register";
-import { yieldToRequests } from "@attestry/platform/internal/system";
-import { applyAsNotary, requireApplication } from "../applications/application-actions.ts";
+import { alwaysAwaited, inChunks, yieldToRequests } from "@attestry/platform/internal/system";
+import { examineDraft, notaryAsSender, requireApplication, signAsNotary } from "../applications/application-actions.ts";
+import { decideTogether, maxPageSize, valuesOf } from "../applications/decide-together.ts";
 import { createEvaluator, isUnsigned } from "../applications/evaluator.ts";
 import type { MistakenStep } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
+import type { EncryptedSecret } from "../store/register-store.ts";
+import type { RegisterApplication } from "../store/state/application-state.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
 import type { RegisterView } from "../views/register-view.ts";
 import { correctionError } from "./correction-error.ts";
@@ -41,7 +44,14 @@ export interface SetMember {
 
 export type SetRefusal = CanceledImport["refused"][number];
 
-/** Each record has its own transaction, so other work goes on meanwhile. @throws MALFORMED_REQUEST */
+/** An application that has its number, and is not stored yet. */
+interface DraftedMember {
+  readonly step: Step;
+  readonly application: RegisterApplication;
+  readonly secrets: readonly EncryptedSecret[];
+}
+
+/** Each page of records has its own transaction, so other work goes on meanwhile. @throws MALFORMED_REQUEST */
 export async function fileSet(
   context: RegisterContext,
   request: SetRequest,
@@ -50,16 +60,39 @@ export async function fileSet(
   let set = await findSet(context, request, members);
   const totals = { filed: 0, pending: 0, refused: [] as SetRefusal[] };
 
-  for (const member of members) {
-    await yieldToRequests();
-    try {
-      const filed = await context.transact((tx) => fileMember(tx, { ...request, with: set }, member));
-      totals[filed === "pending" ? "pending" : "filed"] += 1;
-      if (typeof filed === "number") set ??= filed;
-    } catch (error) {
-      totals.refused.push(toRefusal(member, error));
+  /** The applications get their numbers in the order of the records, and are then stored together. */
+  async function filePage(tx: WriteLock, page: readonly SetMember[]): Promise<void> {
+    let number = await tx.nextApplicationNumber(request.register);
+    const drafts: DraftedMember[] = [];
+
+    for (const member of page) {
+      await yieldToRequests(alwaysAwaited);
+      if (drafts.some(({ step }) => step.record === member.number)) await fileDrafts(tx, drafts.splice(0));
+      try {
+        const result = await draftMember(tx, { ...request, with: set }, member, number);
+        if (typeof result === "string") totals[result] += 1;
+        else {
+          drafts.push(result);
+          set ??= number;
+          number += 1;
+        }
+      } catch (error) {
+        totals.refused.push(toRefusal(member, error));
+      }
     }
+    await fileDrafts(tx, drafts);
   }
+
+  async function fileDrafts(tx: WriteLock, drafts: readonly DraftedMember[]): Promise<void> {
+    const results = await decideTogether(tx, drafts, async ({ application, secrets }) =>
+      signAsNotary(tx, await tx.putApplication(application, application, secrets)),
+    );
+    for (const { state, record, message } of valuesOf(results).map(({ application }) => application))
+      if (state === "refused") totals.refused.push({ number: record, why: message, fault: "value", details: {} });
+      else totals.filed += 1;
+  }
+
+  for await (const page of inChunks(members, maxPageSize)) await context.transact((tx) => filePage(tx, page));
   return { ...totals, ...(set !== undefined && { set }) };
 }
 
@@ -87,14 +120,14 @@ function setOf(step: Step, { cancel }: SetRequest): number | undefined {
   return mistake?.isCanceled === cancel ? mistake.set : undefined;
 }
 
-/** Resolves to the new application's number, if there is one. */
-async function fileMember(
+/** If there is nothing to store, resolves to the total that the record counts for. */
+async function draftMember(
   tx: WriteLock,
   request: SetRequest,
   member: SetMember,
-): Promise<number | "pending" | "possible"> {
-  const { register, reason, cancel } = request;
-  const set = request.with ?? (await tx.nextApplicationNumber(register));
+  number: number,
+): Promise<DraftedMember | "pending" | "filed"> {
+  const { register, reason, cancel, table, with: set = number } = request;
   const correction = { application: member.application, reason, cancel };
   const mistaken = await findMistakenStep(tx, register, member.number, correction, !cancel);
   if (mistaken.history.some(({ origin }) => origin === "feed"))
@@ -105,7 +138,7 @@ async function fileMember(
 
   const draft = createChangeDraft(tidyText);
   const wanted = await member.findWanted(tx, mistaken, draft);
-  const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set, table: request.table }, draft);
+  const step = await draftCorrection(tx, mistaken, wanted, { ...correction, set, table, number }, draft);
   if (pending !== undefined) {
     if (await hasSameEffect(tx, pending, step, draft)) return "pending";
     throw pendingError(pending);
@@ -116,12 +149,14 @@ async function fileMember(
   if (request.dryRun) {
     const decision = await createEvaluator(tx, mistaken.rules).decide(step, []);
     if (decision.decision === "refuse" && !isUnsigned(decision)) throw correctionError("value", decision.message);
-    return "possible";
+    return "filed";
   }
 
-  const { application } = await applyAsNotary(tx, step, await listValues(tx, mistaken.record, step, draft));
+  const values = await listValues(tx, mistaken.record, step, draft);
+  const { secrets, toApplication } = await examineDraft(tx, step, values, notaryAsSender(tx));
+  const { application } = await toApplication(number);
   if (application.state === "refused") throw correctionError("value", application.message);
-  return application.number;
+  return { step: application.step, application, secrets };
 }
 
 /** @throws the error, unless it concerns only this record */

@@ -108,6 +108,8 @@ export async function findMistakenStep(
 
 interface SetMembership {
   readonly set?: number;
+  /** That of the new application. Default: the register's next. */
+  readonly number?: number;
   /** The document for a correction that takes a right: the table with the right values. */
   readonly table?: Hash | undefined;
 }
@@ -116,10 +118,10 @@ export async function draftCorrection(
   tx: WriteLock,
   { rules, record, history }: MistakenStep,
   wanted: RecordState,
-  { application, reason, cancel = false, documents = [], set = 0, table }: MistakeCorrection & SetMembership,
+  { application, reason, cancel = false, documents = [], set = 0, table, number }: MistakeCorrection & SetMembership,
   draft: ChangeDraft,
 ): Promise<Step> {
-  const at = { number: await tx.nextApplicationNumber(record.register), time: tx.now() };
+  const at = { number: number ?? (await tx.nextApplicationNumber(record.register)), time: tx.now() };
   const changes = listChanges(rules, record, wanted, at.number, draft);
   const changesStanding = cancel || wanted.state !== record.state || findCancellations(history).has(application);
   if (!changesStanding && changes.length + documents.length === 0)

@@ -17,6 +17,7 @@ import {
 import { describeQuotas } from "./describe-quotas.ts";
 import { registerLimits } from "./register-limits.ts";
 import { viewerOf } from "./request-viewer.ts";
+import { addSetRoutes } from "./set-routes.ts";
 import { registerParams } from "./value-schemas.ts";
 
 export function addApplicationRoutes(app: FastifyInstance, registers: Registers): void {
@@ -83,6 +84,8 @@ export function addApplicationRoutes(app: FastifyInstance, registers: Registers)
       return registers.approve(register, application, approval, await viewerOf(registers, request), answer);
     },
   });
+
+  addSetRoutes(app, registers);
 
   for (const [path, summary, description, respond] of [
     ["objections", "Object to an application", "The application waits until it is resolved.", registers.fileObjection],

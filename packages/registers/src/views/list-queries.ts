@@ -3,7 +3,13 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import type { ApplicationQuery, ApplicationSummary, RegisterNews } from "@attestry/core/client";
+import type {
+  ApplicationQuery,
+  ApplicationState,
+  ApplicationSummary,
+  RegisterNews,
+  RegisterRecord,
+} from "@attestry/core/client";
 import { parseStepMeaning } from "@attestry/core/internal/register";
 import { isGranted, isPartlyGranted, isPublicRegister, type RegisterParty, type Rules } from "@attestry/core/register";
 import { definePageSize } from "@attestry/platform/internal/system";
@@ -22,9 +28,13 @@ import type { ApplicationFilter } from "../store/tables/application-queries.ts";
 import { listDocumentNews } from "./document-news.ts";
 import type { RegisterView } from "./register-view.ts";
 
-export interface ApplicationPage {
-  readonly applications: readonly Shown<ApplicationSummary>[];
+export interface ApplicationPage<T = Shown<ApplicationSummary>> {
+  readonly applications: readonly T[];
   readonly next?: number;
+}
+
+export interface SetPage extends ApplicationPage<Shown<ApplicationState>> {
+  readonly records: readonly Shown<RegisterRecord>[];
 }
 
 /** Maximum applications per response. */
@@ -41,12 +51,34 @@ interface Listing {
   readonly related: RegisterApplication | undefined;
 }
 
+type Show<T> = (application: RegisterApplication) => Promise<T | undefined>;
+
 /** Newest first. Unlisted applications are omitted unless they are asked for: they affect nobody yet. */
-export async function listApplications(
+export function listApplications(
   context: ReadContext,
   view: RegisterView,
   query: ApplicationQuery,
 ): Promise<ApplicationPage> {
+  return listPage(context, view, query, (application) => view.showApplicationSummary(application, true));
+}
+
+/** As `listApplications`, with all that an approver reads: each whole application, and its record. */
+export async function readSetPage(context: ReadContext, view: RegisterView, query: ApplicationQuery): Promise<SetPage> {
+  const records = new Map<string, Shown<RegisterRecord> | undefined>();
+  const page = await listPage(context, view, query, async (application) => {
+    const record = await view.readRecord(application.record);
+    records.set(application.record, record && (await view.showRecord(record)));
+    return view.showApplication(application);
+  });
+  return { ...page, records: page.applications.flatMap(({ record }) => records.get(record) ?? []) };
+}
+
+async function listPage<T extends ApplicationSummary>(
+  context: ReadContext,
+  view: RegisterView,
+  query: ApplicationQuery,
+  show: Show<T>,
+): Promise<ApplicationPage<T>> {
   const rules = await withoutRemovedOfficials(context, view.rules);
   if (!mayList(rules, view, query)) return { applications: [] };
 
@@ -54,10 +86,9 @@ export async function listApplications(
   const relatedSummary = related && (await view.showApplicationSummary(related));
   if (query.with !== undefined && relatedSummary === undefined) return { applications: [] };
 
-  const applications: Shown<ApplicationSummary>[] = [];
-  for await (const summary of findMatches({ context, view, rules, query, related })) {
-    if (applications.length === pageSize())
-      return { applications, next: (applications.at(-1) as ApplicationSummary).application };
+  const applications: T[] = [];
+  for await (const summary of findMatches({ context, view, rules, query, related }, show)) {
+    if (applications.length === pageSize()) return { applications, next: (applications.at(-1) as T).application };
     applications.push(summary);
   }
   return { applications };
@@ -68,16 +99,16 @@ function mayList(rules: Rules, { viewer, grants }: RegisterView, { state, own }:
   return viewer.parties.length > 0 || (!own && isPartlyGranted(grants, "application"));
 }
 
-async function* findMatches(listing: Listing): AsyncGenerator<Shown<ApplicationSummary>> {
-  const { context, view, rules, query } = listing;
+async function* findMatches<T extends ApplicationSummary>(listing: Listing, show: Show<T>): AsyncGenerator<T> {
+  const { context, rules, query } = listing;
   const { record, party, q } = query;
 
   // A work queue lists each set once. Otherwise the corrections of a large import would bury everything else.
   const listedSets = new Set<number | undefined>();
   const listsSetsOnce = isWorkQueue(rules, query);
-  const summarize = async (application: RegisterApplication): Promise<Shown<ApplicationSummary> | undefined> => {
+  const summarize: Show<T> = async (application) => {
     if (listedSets.has(parseStepMeaning(application.step).mistake?.set)) return undefined;
-    return (await isAskedFor(listing, application)) ? view.showApplicationSummary(application, true) : undefined;
+    return (await isAskedFor(listing, application)) ? show(application) : undefined;
   };
 
   for await (const page of readCandidates(listing)) {
@@ -159,7 +190,8 @@ async function* readPendingPages(
 ): AsyncGenerator<readonly RegisterApplication[]> {
   const numbers = (await pendingIndex.find(register, parties)).knownItems.filter((number) => number < before);
   while (numbers.length > 0) {
-    const page = await mapSkippingDamaged(numbers.splice(0, pageSize()), (number) =>
+    // One more than a page tells whether another page follows.
+    const page = await mapSkippingDamaged(numbers.splice(0, pageSize() + 1), (number) =>
       reader.readApplication(register, number),
     );
     yield page.filter((application) => application !== undefined).filter(isPending);

@@ -126,6 +126,7 @@ test("no door admits a principal that has ended", async (t) => {
       "GET /receive/:id/contents": withCookie,
       "GET /receive/:id/package.zip": withCookie,
       [`${application}/approvals`]: withKey(signed),
+      "POST /v1/registers/:register/approvals": withKey({ approvals: [{ application: 1, ...signed }] }),
       [`${application}/objections`]: withKey({ reason: "no", ...signed }),
       [`${application}/refusal`]: withKey({ reason: "no", ...signed }),
       [`${application}/withdrawal`]: withKey({ reason: "no", ...signed }),

@@ -4,22 +4,32 @@ import { erasureContentType, type RecordState, recordsOf, stepContentType } from
 import { isLogged } from "@attestry/notary/internal/collections";
 import type { Proved } from "@attestry/notary/internal/map";
 import { selectRows } from "@attestry/platform/internal/sql";
+import { createBoundedCache } from "@attestry/platform/internal/system";
 import { type HistoryStep, parseHistoryStep } from "../../model/history-step.ts";
 import type { RegisterStore } from "../register-store.ts";
 import { readSteps } from "../tables/step-queries.ts";
 import type { RegisterProver } from "./register-prover.ts";
 
+const maxCachedHistories = 512;
+/** Only the request that has proved a record has that object, so every other request proves the history again. */
+const histories = createBoundedCache<{ readonly record: RecordState; readonly steps: Proved<HistoryStep>[] }>(
+  maxCachedHistories,
+);
+
 /**
  * All steps of a record, in log order. Each step made one version, so the list is complete if it has as many distinct
  * logged steps of the record as the record has versions.
  */
-export function proveSteps(
+export async function proveSteps(
   prover: RegisterProver,
   store: RegisterStore,
   record: Proved<RecordState>,
 ): Promise<Proved<HistoryStep>[]> {
   const { register, number, version, changed: lastChange } = record;
-  return prover.confirm({ kind: "history", register, id: number }, async () => {
+  const cached = histories.get(`${register} ${number}`);
+  if (cached?.record === record) return [...cached.steps];
+
+  const provedSteps = await prover.confirm({ kind: "history", register, id: number }, async () => {
     const rows = (await readSteps(store, register, number)).slice(0, version); // the record may have more steps by now
     const steps: HistoryStep[] = [];
     for (const row of rows) {
@@ -42,6 +52,8 @@ export function proveSteps(
       ? (steps as Proved<HistoryStep>[])
       : undefined;
   });
+  histories.set(`${register} ${number}`, { record, steps: provedSteps });
+  return [...provedSteps];
 }
 
 export interface LoggedErasure {

@@ -1,7 +1,7 @@
 /** Reads the stored content of the log's entries: steps, rule files and erasures. */
 
 import { encodeUtf8 } from "@attestry/core";
-import { splitIntoBatches } from "@attestry/platform/internal/db";
+import { runPrepared, splitIntoBatches } from "@attestry/platform/internal/db";
 import { limitRows } from "@attestry/platform/internal/sql";
 import type { StoredStep } from "../../model/history-step.ts";
 import type { RegisterTables } from "./register-schema.ts";
@@ -31,16 +31,18 @@ export async function readHistories(
   return Map.groupBy(pages.flat(), ({ record }) => record);
 }
 
-async function selectSteps({ db }: RegisterSql, register: string, records: readonly string[]) {
-  const query = db
-    .selectFrom("touched")
-    .crossJoin("steps") // makes SQLite read the tables in this order
-    .select(["record", "steps.number", "step", "entry"])
-    .whereRef("steps.register", "=", "touched.register")
-    .whereRef("steps.number", "=", "touched.number")
-    .where("touched.register", "=", register)
-    .where("record", "in", records);
-  return (await query.execute()).sort((a, b) => a.entry - b.entry);
+async function selectSteps(sql: RegisterSql, register: string, records: readonly string[]) {
+  const rows = await runPrepared(sql, "steps of records", [register, ...records], ([register, ...records]) =>
+    sql.db
+      .selectFrom("touched")
+      .crossJoin("steps") // makes SQLite read the tables in this order
+      .select(["record", "steps.number", "step", "entry"])
+      .whereRef("steps.register", "=", "touched.register")
+      .whereRef("steps.number", "=", "touched.number")
+      .where("touched.register", "=", register)
+      .where("record", "in", records),
+  );
+  return rows.sort((a, b) => a.entry - b.entry);
 }
 
 /** Steps, rule files and erasures by their entries in the log. */

@@ -27,6 +27,17 @@ export async function loadApplication(register: string, number: number): Promise
     change.verb === "close" && change.record !== undefined ? [findRecord(register, change.record)] : [],
   );
   const [currentRecord, ...joined] = await Promise.all([findRecord(register, step.record), ...joinedLookups]);
+  const mergedRecords = joined.flatMap((joinedRecord) => joinedRecord ?? []);
+  return toApplicationData(application, rules, currentRecord, mergedRecords);
+}
+
+export async function toApplicationData(
+  application: ApplicationState,
+  rules: Rules,
+  currentRecord: RegisterRecord | undefined,
+  mergedRecords: readonly RegisterRecord[] = [],
+): Promise<ApplicationData> {
+  const { step } = stepOf(application);
   const withApplicationValue = (field: RegisterRecord["fields"][number]): typeof field => ({
     ...(application.state === "registered" ? [] : application.facts)?.find(({ name }) => name === field.name),
     ...field,
@@ -34,7 +45,6 @@ export async function loadApplication(register: string, number: number): Promise
   const record =
     currentRecord &&
     (await withDeclaredValues({ ...currentRecord, fields: currentRecord.fields.map(withApplicationValue) }));
-  const mergedRecords = joined.flatMap((joinedRecord) => joinedRecord ?? []);
   const ledgerEffect = judgeLedgerEffect(application, rules, [currentRecord, ...mergedRecords]);
   return { application, step, rules, record, mergedRecords, ledgerEffect };
 }

@@ -2,7 +2,6 @@
 
 import { recordStateOf } from "@attestry/core/client";
 import { cancelsRecord, isCorrectionName, isSameSet } from "@attestry/core/internal/register";
-import { approveEach } from "@attestry/core/internal/signing";
 import type { VNode } from "preact";
 import { useState } from "preact/hooks";
 import { Button } from "../../../parts/button.tsx";
@@ -18,10 +17,16 @@ import { recordTitleOf } from "../record-title.ts";
 import { registers } from "../register-client.ts";
 import { applicationHref } from "../register-hrefs.ts";
 import { formatRecordState, formatTerm } from "../terms.ts";
-import { approveApplication } from "./approve-application.ts";
+import { approveApplications } from "./approve-application.ts";
 import { correctionReasonOf } from "./correction-summary.tsx";
 import { LedgerEffectNotice } from "./ledger-effect-notice.tsx";
-import { type ApplicationData, listedChangesOf, loadApplication, peopleBefore, peopleOf } from "./load-application.ts";
+import {
+  type ApplicationData,
+  listedChangesOf,
+  peopleBefore,
+  peopleOf,
+  toApplicationData,
+} from "./load-application.ts";
 
 export interface RelatedApplicationsProps {
   readonly words: ApplicationWords;
@@ -36,8 +41,11 @@ async function loadRelatedApplications({
   rules,
 }: ApplicationData): Promise<{ related: ApplicationData[]; hasMore: boolean }> {
   const party = readOwnPasskeys()[0]?.party;
-  const page = await registers.applications(step.register, { with: application.application, ...(party && { party }) });
-  const loaded = await Promise.all(page.applications.map((item) => loadApplication(step.register, item.application)));
+  const page = await registers.readSet(step.register, application.application, { party });
+  const recordOf = (number: string) => page.records.find((record) => record.number === number);
+  const loaded = await Promise.all(
+    page.applications.map((item) => toApplicationData(item, rules, recordOf(item.record))),
+  );
   return {
     related: loaded.filter((item) => isSameSet(rules, step, item.step)).reverse(),
     hasMore: page.next !== undefined,
@@ -63,8 +71,7 @@ export function RelatedApplications({ words, applicationData, onSigned }: Relate
         .flatMap(({ party }) => party ?? []);
       const involvedParties = new Set([step.applicant, ...Object.values(rules.officials).flat(), ...namedParties]);
       try {
-        const [firstError] = await approveEach(related, (item) => approveApplication(item, involvedParties));
-        if (firstError !== undefined) throw firstError;
+        await approveApplications(step.register, related, involvedParties);
       } finally {
         setApprovalRounds(approvalRounds + 1);
         await onSigned();
