@@ -32,6 +32,7 @@ const benchmarks: BenchParts = {
   video: async () => (await import("./video.ts")).benchVideo,
   recordings: async () => (await import("./recordings.ts")).benchRecordings,
   registers: async () => (await import("./registers.ts")).benchRegisters,
+  "undo-import": async () => (await import("./undo-import.ts")).benchUndoImport,
   alerts: async () => (await import("./office-size.ts")).benchAlerts,
   counter: async () => (await import("./counter.ts")).benchCounter,
   "register-search": async () => (await import("./register-search.ts")).benchRegisterSearch,

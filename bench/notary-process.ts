@@ -25,7 +25,7 @@ export interface RunningNotary {
 
 /** `bench:compare --notary-only` names another clone, whose notary is then measured. */
 const clone = process.env["ATTESTRY_BENCH_CLONE"] ?? join(import.meta.dirname, "..");
-const sourceCommand = join(clone, "node_modules/.bin/attestry");
+export const sourceCommand = join(clone, "node_modules/.bin/attestry");
 
 /** Builds `dist/` as an installation does, and returns the path of its command. */
 export function buildInstalledCommand(): string {
