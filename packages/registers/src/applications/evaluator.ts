@@ -118,13 +118,20 @@ export function createEvaluator(context: ReadContext, currentRules: Rules): Eval
     return code !== "IMPOSSIBLE" && hasKnownSigner(rules, allSignersOf(application), step, stepRecords);
   }
 
+  /** A payoff does not wait while the first key for a party is on notice. A lost key's successor does keep its place. */
+  function yieldsTo({ step, code }: RegisterApplication, { change }: Step): boolean {
+    const rule = currentRules.steps[step.name];
+    const isIdentification = rule?.replaces === true && rule.checks.includes("by name");
+    return code === "NOTICE" && isIdentification && change.every(({ verb }) => verb === "end");
+  }
+
   /** Earlier applications that have priority over the step. */
   async function findEarlierSteps(step: Step): Promise<Step[]> {
     const recordNumbers = recordsOf(step);
     await loadWaiting(recordNumbers);
     if (recordNumbers.every((number) => waitingByRecord.get(number)?.length === 0)) return [];
     const applications = new Set(recordNumbers.flatMap((number) => waitingByRecord.get(number) ?? []));
-    const earlier = [...applications].filter(({ number }) => number < step.at.number);
+    const earlier = [...applications].filter((one) => one.number < step.at.number && !yieldsTo(one, step));
     await loadRecords(earlier.flatMap((application) => recordsOf(application.step)));
     const rules = await actingRulesOf(currentRules);
     return earlier.filter((application) => hasPriority(rules, application)).map((application) => application.step);

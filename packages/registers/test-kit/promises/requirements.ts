@@ -138,6 +138,9 @@ const listEarlier = (model: Model, application: Application): Application[] =>
     (other) => other.number < application.number && shareRecord(other, application) && makesSense(model, other),
   );
 
+const onlyEndsEntries = ({ request: { end, move, add = [] } }: Application): boolean =>
+  end !== undefined && move === undefined && add.length === 0;
+
 /** Says who is entitled to go before this application; undefined if nobody is. */
 export function findPrecedence(model: Model, application: Application): string | undefined {
   if (application.rule.urgent) return undefined;
@@ -151,7 +154,8 @@ export function findPrecedence(model: Model, application: Application): string |
   const earlier = listEarlier(model, application).find((other) => {
     const isUnblocked = endedBy(model, application).some((entry) => stopsStep(model, entry, other.name));
     const isStoppedByCourt = isFrozen && isOrdered(model, application) && !other.rule.needs.flat().includes("order");
-    return other.hasPriority && other.number < place && !isUnblocked && !isStoppedByCourt;
+    const mayYield = other.name === "identify" && onlyEndsEntries(application);
+    return other.hasPriority && other.number < place && !isUnblocked && !isStoppedByCourt && !mayYield;
   });
   return earlier && `${earlier.name} #${earlier.number}`;
 }

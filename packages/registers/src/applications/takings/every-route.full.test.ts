@@ -238,6 +238,23 @@ test("two officials alone cannot take a right at once", async (t) => {
     }
   });
 
+  await t.test("a payoff does not wait for an identification's notice period, but a sale does", async () => {
+    const title = await office.open("land", soleTitle);
+    const onPaper = async (part: ChangePart) =>
+      sign(await title.lodge({ step: "dealing-on-paper", change: [part] }), officer, senior);
+    const identification = await title.lodge({ step: "identify", by: friend, change: [moveTo(friend)] });
+    const { application, until } = await sign(identification, officer, senior);
+
+    const sale = await onPaper(moveTo("Cy Holm"));
+    assert.equal(sale.reason, "EARLIER");
+    await admin.refuse("land", sale.application, "Tried.");
+    assert.equal((await onPaper(end("mortgage"))).state, "registered");
+
+    const approvedAgain = await sign(await admin.application("land", application), friend, officer, senior);
+    assert.partialDeepStrictEqual(approvedAgain, { reason: "NOTICE", until });
+    await admin.refuse("land", application, "Tried.");
+  });
+
   const [objected, unopposed, appointedAfter] = [
     await office.open("land", soleTitle),
     await office.open("land", soleTitle),
