@@ -1,5 +1,6 @@
 /** Works on the corrections of a set at the same time, so that they share their commits and their update of the log. */
 
+import { isAttestryError } from "@attestry/core";
 import { parseStepMeaning } from "@attestry/core/internal/register";
 import { parcelsIn, type Step } from "@attestry/core/register";
 import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
@@ -12,7 +13,7 @@ export const maxPageSize = 200;
 const maxGroupSize = 50;
 
 /**
- * Gives the same results as deciding these applications of one register one after the other. One that fails does not stop the others.
+ * Gives the same results as deciding these applications of one register one after the other. One that is refused does not stop the others.
  * The first and the last are decided alone: the first may begin its set, and the last may complete it.
  */
 export async function decideTogether<Item extends { readonly step: Step }, Result>(
@@ -26,7 +27,9 @@ export async function decideTogether<Item extends { readonly step: Step }, Resul
 
   async function decideGroup(): Promise<void> {
     if (results.length > 0) await yieldToRequests(alwaysAwaited);
-    results.push(...(await Promise.allSettled(group.splice(0).map(decide))));
+    const settled = await Promise.allSettled(group.splice(0).map(decide));
+    for (const result of settled) if (result.status === "rejected" && !isRefusal(result.reason)) throw result.reason;
+    results.push(...settled);
     usedKeys.clear();
   }
 
@@ -41,6 +44,11 @@ export async function decideTogether<Item extends { readonly step: Step }, Resul
     if (keys === undefined || group.length === maxGroupSize) await decideGroup();
   }
   return results;
+}
+
+/** After any other error, a write may be pending, which later decisions would not see. */
+function isRefusal(error: unknown): boolean {
+  return isAttestryError(error) && /^(POLICY_|VERIFY_|CONFLICT_|NOT_FOUND|UNAVAILABLE_MISMATCH)/.test(error.code);
 }
 
 /** The transaction keeps what it has proved, so the decisions need not read these rows one by one. */

@@ -102,6 +102,13 @@ test("approving a set", async (t) => {
     assert.equal((await admin.find("land", { parcel: "shared" })).length, 1);
   });
 
+  await t.test("a row that is sent twice is filed once", async () => {
+    const rows = (await importTitles(2)).map((record) => ({ ...record, fields: { address: "1 Elm Lane" } }));
+    const request = { records: [...rows, ...rows], source: "b".repeat(64), correct: { reason } };
+    const { corrections } = await admin.importRecords("land", request);
+    assert.deepEqual([corrections?.filed, corrections?.pending], [2, 2]);
+  });
+
   await t.test("the titles share their commits", async (t) => {
     const records = await importTitles(45);
     const commits = watchCommits(t);
