@@ -130,8 +130,12 @@ test("a birth is declared, registered and annotated, and an applicant withdraws 
 });
 
 test("from imported records: a sale pays off the old loan, two heirs inherit, and a birth gets a certificate", async () => {
-  const rows = ["11,C. Roe,1/2,a,Old Bank,5 EUR", "11,D. Roe,1/2,a,Old Bank,5 EUR", "12,E. Old,1,,,"];
-  writeFileSync(join(home, "loans.csv"), ["number,holder,share,joint,mortgagee,amount", ...rows].join("\n"));
+  const rows = [
+    "11,C. Roe,1/2,a,mortgage,Old Bank,5 EUR",
+    "11,D. Roe,1/2,a,mortgage,Old Bank,5 EUR",
+    "12,E. Old,1,,,,",
+  ];
+  writeFileSync(join(home, "loans.csv"), ["number,holder,share,joint,entry,entry holder,amount", ...rows].join("\n"));
   await register("import", "land", "loans.csv");
   for (const [name, key] of [
     ["C. Roe", "owner"],

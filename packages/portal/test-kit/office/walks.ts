@@ -15,15 +15,15 @@ const both = ["officer", "senior"] as const;
 
 const land: Walk = {
   register: "land",
-  table: `number,holder,share,joint,mortgagee,amount,parcel,area
-#1,Ana,1,,Old Bank,5000 EUR,#1,600
-#2,Cy,1/3,a,,,#2,100
-#2,Di,1/3,a,,,#2,100
-#2,Ed,1/3,a,,,#2,100
-#3,Flo,1,,,,#3,100
-#4,Gus,1,,,,#4,100
-#5,Hal,1,,,,#5,100
-#7,Ivy,1,,Old Bank,5000 EUR,#7,100`,
+  table: `number,holder,share,joint,entry,entry holder,amount,parcel,area
+#1,Ana,1,,mortgage,Old Bank,5000 EUR,#1,600
+#2,Cy,1/3,a,,,,#2,100
+#2,Di,1/3,a,,,,#2,100
+#2,Ed,1/3,a,,,,#2,100
+#3,Flo,1,,,,,#3,100
+#4,Gus,1,,,,,#4,100
+#5,Hal,1,,,,,#5,100
+#7,Ivy,1,,mortgage,Old Bank,5000 EUR,#7,100`,
   moves: [
     { step: "identify", on: "1", by: ["owner", ...both, "clerk"], from: "Ana" },
     { step: "identify", on: "1", by: ["bank", ...both, "clerk"], from: "Old Bank" },
