@@ -22,7 +22,7 @@ import {
   withdrawAsParty,
 } from "./applications/application-responses.ts";
 import { signersOf } from "./applications/approvals.ts";
-import { createApprover } from "./applications/approve-application.ts";
+import { approveApplication, approveTogether } from "./applications/approve-application.ts";
 import {
   acceptCourtOrder,
   endOrder,
@@ -233,7 +233,7 @@ export function createRegisters(
     listApplications: async (register, query, viewer) => listApplications(context, viewOf(register, viewer), query),
     approve: (register, number, approval, viewer = anonymousViewer, answer) =>
       runOperation({ register, number, viewer, approval }, (context) =>
-        createApprover(context, register)(number, approval, answer),
+        approveApplication(context, { register, number, approval, answer }),
       ),
     readSet(register, query, viewer) {
       const requestContext = withCachedSecrets(context.startRequest());
@@ -241,12 +241,10 @@ export function createRegisters(
     },
     approveAll(register, approvals, viewer) {
       const requestContext = context.startRequest();
-      const approve = createApprover(requestContext, register);
-      return Promise.allSettled(
-        approvals.map(({ application: number, ...approval }) =>
-          runOperation({ register, number, viewer, approval }, () => approve(number, approval), requestContext),
-        ),
-      );
+      return approveTogether(requestContext, approvals, ({ application: number, ...approval }, add) => {
+        const request = { register, number, viewer, approval };
+        return runOperation(request, (context) => approveApplication(context, request, add), requestContext);
+      });
     },
     fileObjection: createResponseHandler("objection", fileObjection),
     refuseAsParty: createResponseHandler("refusal", refuseAsParty),

@@ -10,7 +10,7 @@ import {
   readApproval,
   type WrittenApproval,
 } from "@attestry/core/register";
-import { batchCalls, withTimeout } from "@attestry/platform/internal/system";
+import { withTimeout } from "@attestry/platform/internal/system";
 import { placeholderStepHash } from "../records/audience/placeholder-step.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import { isDecided, type RegisterApplication, stepHashOf } from "../store/state/application-state.ts";
@@ -33,8 +33,12 @@ const ledgerTimeoutMs = 3000;
 /** How long the last signer of a set waits while its other corrections are registered. The work then goes on. */
 const setTimeoutMs = 10_000;
 
-/** @throws VERIFY_SIGNATURE, MALFORMED_KEY, POLICY_QUESTION, NOT_FOUND, CONFLICT_EXISTS when it is already decided */
-export type Approve = (number: number, approval: WrittenApproval, answer?: string) => Promise<ApplicationOutcome>;
+interface NewApproval {
+  readonly register: string;
+  readonly number: number;
+  readonly approval: WrittenApproval;
+  readonly answer?: string | undefined;
+}
 
 /** An application as it was when the new signature was checked. */
 interface CheckedApproval extends RegisterApplication {
@@ -45,40 +49,67 @@ interface CheckedApproval extends RegisterApplication {
 
 type Results = PromiseSettledResult<ApplicationOutcome>[];
 
-/** For one request. Approvals that arrive together share a transaction. */
-export function createApprover(context: RegisterContext, register: string): Approve {
-  const add = batchCalls((approvals: readonly CheckedApproval[], attempt) => {
-    attempt.isCommitting = true;
-    return addApprovals(context, approvals);
-  });
+type AddApproval = (checked: CheckedApproval) => Promise<ApplicationOutcome>;
 
-  return async (number, writtenApproval, answer) => {
-    const application = await requireUndecided(context, register, number);
-    const { step, bytes } = application;
-    const { rules } = context.ruleBook.current(register);
-    const approval = readApproval(writtenApproval);
-    await checkApproval(application, approval, rules);
-    if (
-      step.ledger !== undefined &&
-      context.ledgers.ledgerOf(register)?.canCheck(rules, sha256(bytes), approval) === false
-    )
-      throw new AttestryError(
-        "POLICY_LEDGER",
-        "The register's ledger cannot check that signature. Sign with a P-256 key (ES256), or with a passkey of another browser.",
-        { data: { reason: "signature" } },
-      );
-    await checkNoLedgerMismatch(context, step);
-    await evictUnlisted(context);
+/**
+ * @param add from `approveTogether`; by default, the approval has a transaction of its own
+ * @throws VERIFY_SIGNATURE, MALFORMED_KEY, POLICY_QUESTION, NOT_FOUND, CONFLICT_EXISTS when it is already decided
+ */
+export async function approveApplication(
+  context: RegisterContext,
+  { register, number, approval: writtenApproval, answer }: NewApproval,
+  add: AddApproval = async (checked) => outcomeAt(await addApprovals(context, [checked]), 0),
+): Promise<ApplicationOutcome> {
+  const application = await requireUndecided(context, register, number);
+  const { step, bytes } = application;
+  const { rules } = context.ruleBook.current(register);
+  const approval = readApproval(writtenApproval);
+  await checkApproval(application, approval, rules);
+  if (
+    step.ledger !== undefined &&
+    context.ledgers.ledgerOf(register)?.canCheck(rules, sha256(bytes), approval) === false
+  )
+    throw new AttestryError(
+      "POLICY_LEDGER",
+      "The register's ledger cannot check that signature. Sign with a P-256 key (ES256), or with a passkey of another browser.",
+      { data: { reason: "signature" } },
+    );
+  await checkNoLedgerMismatch(context, step);
+  await evictUnlisted(context);
 
-    const result = await add({ ...application, party: partyOf(approval.key), writtenApproval, answer });
-    const [outcome] = valuesOf([result]) as [ApplicationOutcome];
-    if (outcome.application.state === "submitted") {
-      await context.ledgers.idle(ledgerTimeoutMs);
-      return { application: await requireApplication(context, register, number) };
-    }
-    if (isDecided(outcome.application)) await reevaluateWaiting(context, step);
-    return outcome;
-  };
+  const outcome = await add({ ...application, party: partyOf(approval.key), writtenApproval, answer });
+  if (outcome.application.state === "submitted") {
+    await context.ledgers.idle(ledgerTimeoutMs);
+    return { application: await requireApplication(context, register, number) };
+  }
+  if (isDecided(outcome.application)) await reevaluateWaiting(context, step);
+  return outcome;
+}
+
+/** Waits until each approval is checked or has failed, and then adds them in one transaction, in the given order. */
+export function approveTogether<Item, Result>(
+  context: RegisterContext,
+  items: readonly Item[],
+  approve: (item: Item, add: AddApproval) => Promise<Result>,
+): Promise<PromiseSettledResult<Result>[]> {
+  const checks = items.map((item) => ({ item, ...Promise.withResolvers<CheckedApproval | undefined>() }));
+  const allChecked = Promise.all(checks.map(({ promise }) => promise));
+  let added: Promise<Results> | undefined;
+
+  return Promise.allSettled(
+    checks.map(({ item, resolve }) =>
+      approve(item, async (checked) => {
+        resolve(checked);
+        const approvals = (await allChecked).filter((approval) => approval !== undefined);
+        added ??= addApprovals(context, approvals);
+        return outcomeAt(await added, approvals.indexOf(checked));
+      }).finally(() => resolve(undefined)),
+    ),
+  );
+}
+
+function outcomeAt(results: Results, index: number): ApplicationOutcome {
+  return valuesOf(results.slice(index, index + 1))[0] as ApplicationOutcome;
 }
 
 async function addApprovals(context: RegisterContext, approvals: readonly CheckedApproval[]): Promise<Results> {
