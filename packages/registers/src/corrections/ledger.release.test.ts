@@ -40,7 +40,8 @@ test("a whole import is corrected and then canceled, on a ledger", async (t) => 
   }
 
   await admin.importRecords("land", { records: tableWith("Ana Vraga"), source: "a".repeat(64) });
-  const { corrections } = await admin.importRecords("land", { records: tableWith("Ana Varga"), correct: { reason } });
+  const rightTable = { records: tableWith("Ana Varga"), source: "b".repeat(64), correct: { reason } };
+  const { corrections } = await admin.importRecords("land", rightTable);
   await approveSet(corrections?.set);
   for (const { holders } of await readTitles(2)) assert.partialDeepStrictEqual(holders, [{ name: "Ana Varga" }]);
 
