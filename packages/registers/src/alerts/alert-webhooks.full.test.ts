@@ -27,9 +27,9 @@ import { eventually } from "../../../server/test-kit/bare-features.ts";
 import { startVaultServer } from "../../../server/test-kit/http/vault.ts";
 import { startTestServer, temporaryFolder } from "../../../server/test-kit/notary.ts";
 import { edit } from "../../../server/test-kit/tampering.ts";
-import { officeAt, startInstruments } from "../../test-kit/counter.ts";
+import { officeAt, startInstruments, textOf } from "../../test-kit/counter.ts";
 import { countyAt, createPeople, populate } from "../../test-kit/county.ts";
-import { clientOf, createPerson, startRegister } from "../../test-kit/register.ts";
+import { clientOf, createPerson, hashOf, startRegister } from "../../test-kit/register.ts";
 import { blindingSubject } from "../store/state/blinding.ts";
 import { stateContentType } from "../store/state/register-facts.ts";
 import { defaultStrangerLimits } from "../store/state/stranger-quota.ts";
@@ -181,6 +181,28 @@ test("following a house covers the recorder's documents, by mail, feed and webho
     await assertNextAlert("Release", "Cancelación", `/instruments/records/${release}`);
   });
 
+  await t.test("of an imported index, only a recent public document is news", async () => {
+    const today = new Date().toISOString().slice(0, 10);
+    const rows = [
+      ["OLD", "deed", "1996-01-02"],
+      ["DD214", "military-discharge", today],
+      ["NEW", "deed", today],
+    ] as const;
+    const entries = [
+      { kind: "grantor", name: "WREN, OTTO" },
+      { kind: "parcel", name: "P-1003" },
+    ];
+    const records = rows.map(([number, kind, recorded]) => ({
+      number,
+      holders: [],
+      entries,
+      fields: { kind, recorded },
+    }));
+    assert.equal((await admin.importRecords("instruments", { records })).imported, 3);
+    await assertNextAlert("Deed", "Escritura", "/instruments/records/NEW");
+    assert.equal((await anybody.record("instruments", "NEW")).entries[0]?.name, "WREN, OTTO");
+  });
+
   await t.test(
     "a withheld kind, a shielded parcel and other land are silent, and a corrected parcel is not",
     async () => {
@@ -207,6 +229,44 @@ test("following a house covers the recorder's documents, by mail, feed and webho
       for (const number of hidden) assert.ok(!listed.includes(number), number);
     },
   );
+
+  await t.test("a release that is struck or canceled is news, unless its parcel is shielded", async () => {
+    const [lien, order] = [await record("lien", "P-1003"), await record("court-order")];
+    await assertNextAlert("Lien", "Gravamen", `/instruments/records/${lien}`);
+    const [struck, canceled] = [
+      await record("release", undefined, { refers: [lien] }),
+      await record("release", undefined, { refers: [lien] }),
+    ];
+    for (const number of [struck, canceled])
+      await assertNextAlert("Release", "Cancelación", `/instruments/records/${number}`);
+    const lines = [{ role: "parcel", name: "P-1003", isProtected: true }];
+    const shielded = await record("release", undefined, { lines, refers: [lien] });
+
+    for (const number of [shielded, struck])
+      await office.clerk.correct(number, { version: 1, note: "Forged", voidedBy: order });
+    await assertNextAlert(
+      "Release (Correction of the index)",
+      "Cancelación (Corrección del índice)",
+      `/instruments/records/${struck}`,
+    );
+
+    const { officer, senior } = people;
+    await admin.proposeOfficials("instruments", { recorder: [officer.party, senior.party] });
+    const application = (await anybody.record("instruments", canceled)).steps[0]?.application ?? 0;
+    const filed = await office.staff.correctMistake("instruments", canceled, {
+      application,
+      reason: "Twice.",
+      cancel: true,
+    });
+    for (const { sign } of [officer, senior])
+      await anybody.approve("instruments", filed.application, await sign(hashOf(filed)));
+    await assertNextAlert(
+      "Release (Recorded in error)",
+      "Cancelación (Inscrito por error)",
+      `/instruments/records/${canceled}`,
+    );
+    assert.ok(!(await readFeed()).includes(shielded));
+  });
 
   await t.test("a change that takes the title says so, with the last day to object", async () => {
     const title = await admin.record("land", "H1");
@@ -236,6 +296,10 @@ test("following a house covers the recorder's documents, by mail, feed and webho
     const day = new Date(until).getUTCDate();
     assert.match(mail, new RegExp(`último día para oponerse es el ${day} de `));
     assert.match(await readFeed(), new RegExp(`last day to object is \\w+ ${day}, `));
+
+    const extract = textOf((await admin.extract("land", "H1")).pdf).replaceAll(/\s+/g, " ");
+    assert.match(extract, /A holder may lose a right/i);
+    assert.match(extract, new RegExp(`a holder who has not signed\\. Anybody may object until \\w+ ${day}, `));
   });
 
   await t.test("an owner who follows by passkey hears of a document on their own land", async () => {

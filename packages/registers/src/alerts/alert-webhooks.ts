@@ -195,15 +195,9 @@ export function createWebhookAlerts({
 
   /** If the subscription or the application is damaged, the alert stays queued until after the repair. */
   async function deliver({ reservedUntil, ...delivery }: ReservedDelivery): Promise<void> {
-    const { follow: subscriptionId, news: newsId, attempts } = delivery;
-    const [subscription, row] = await Promise.all([findSubscription(subscriptionId), readNews(store, newsId)]);
-    // A subscription with sealed rows has yet to enter the log, so its alert stays queued.
-    if (
-      subscription === undefined &&
-      (await selectRows(store, "followed", { follow: subscriptionId })).some(({ seal }) => seal)
-    )
-      return;
-    if (subscription === undefined) return endDelivery(store, delivery, now());
+    const [subscription, row] = await Promise.all([findSubscription(delivery.follow), readNews(store, delivery.news)]);
+    if (subscription === undefined) return endWithoutSubscription(delivery);
+
     const register = context.ruleBook.registers.find((name) => name === row?.register) ?? subscription.register;
     const application = row && (await reader.readApplication(register, row.application));
     const item = row && newsOf(row, application);
@@ -211,12 +205,28 @@ export function createWebhookAlerts({
       issuer.notaryState.log.mismatches.report({ part: "registers", kind: "subscription" });
       return endDelivery(store, delivery, now());
     }
+
     if (now() >= reservedUntil) return; // this notary was frozen, and another may have made the delivery
+    const send = item.register === subscription.register ? sendOwnEvent : sendDocumentEvent;
+    const status = await send(subscription, application, item);
+    if (status !== 0 || !abortController.signal.aborted) await settle(delivery, subscription, item, status);
+  }
+
+  /** A subscription with sealed rows has yet to enter the log, so its alert stays queued. */
+  async function endWithoutSubscription(delivery: Delivery): Promise<void> {
+    const rows = await selectRows(store, "followed", { follow: delivery.follow });
+    if (!rows.some(({ seal }) => seal)) await endDelivery(store, delivery, now());
+  }
+
+  /** After an attempt, ends the delivery, ends its subscription, or tries again later. */
+  async function settle(
+    delivery: Delivery,
+    subscription: RegisterSubscription,
+    item: NewsItem,
+    status: number,
+  ): Promise<void> {
+    const { follow: subscriptionId, attempts } = delivery;
     const isMail = isMailbox(subscription.url);
-    const status = await (item.register === subscription.register
-      ? sendOwnEvent(subscription, application, item)
-      : sendDocumentEvent(subscription, application, item));
-    if (status === 0 && abortController.signal.aborted) return;
     const time = now();
     // A wave of alerts goes out at the mail server's pace. Growing delays would stretch it over days.
     if (isMail && status === 429) return delayDelivery(store, delivery, time + mailLimitDelaySeconds);

@@ -19,7 +19,9 @@ import {
 import { isBroken } from "../applications/compare-dates.ts";
 import type { Evaluator } from "../applications/evaluator.ts";
 import { findImportedFault, findStorageFault } from "../fields/field-faults.ts";
+import { noteImportFollowers } from "../kinds/recorder/land-followers.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
+import { createApplication, type RegisterApplication } from "../store/state/application-state.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
@@ -35,6 +37,8 @@ export interface ImportedStep {
   readonly secrets: readonly EncryptedSecret[];
   /** What other steps of the import may change too: the names of keys, and the lists of parcels' titles. */
   readonly sharedItems: readonly string[];
+  /** Set only if somebody must be told of the record, since alerts belong to an application. */
+  readonly application?: RegisterApplication;
 }
 
 export interface ImportRefusal {
@@ -61,9 +65,10 @@ interface ImportStepDeps {
 
 /** Each record is decided on the results of the earlier ones, and gets the next application number. */
 export function createImportStepBuilder(
-  { notaryParty, now, timeZone }: ReadContext,
+  context: ReadContext,
   { rules, evaluator, secrets, sourceFileHash, comparisons, lastApplicationNumber }: ImportStepDeps,
 ): (record: OldRecord, encryptValue: EncryptValue, header?: StepHeader) => Promise<ImportedStep | ImportRefusal> {
+  const { notaryParty, now, timeZone } = context;
   const { register } = rules;
   const initialState = rules.steps[importStepName]?.to;
   const encryptedNamesByKey = new Map<RegisterParty, EncryptedSecret>();
@@ -104,6 +109,7 @@ export function createImportStepBuilder(
         if (!encryptedNamesByKey.has(key)) encryptedNamesByKey.set(key, await secrets.encryptPartyName(key, name));
         encryptedValues.push(encryptedNamesByKey.get(key) as EncryptedSecret);
       }
+      const notes = await noteImportFollowers(context, rules, record);
       lastApplicationNumber += 1;
       return {
         stepBytes: bytes,
@@ -111,6 +117,7 @@ export function createImportStepBuilder(
         updatedRecords: [decision.record, ...decision.others],
         secrets: encryptedValues,
         sharedItems: [...namesByKey.keys(), ...(parcels ?? []).map((parcel) => parcel.number)],
+        ...(notes.length > 0 && { application: { ...createApplication(step, bytes), notes } }),
       };
     } catch (error) {
       if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };

@@ -3,7 +3,7 @@
  * run in parallel with the main thread.
  */
 import { encodeHex, sha256 } from "@attestry/core";
-import { encodeRegisteredStep, signApproval } from "@attestry/core/register";
+import { encodeRegisteredStep, signApproval, writeApproval } from "@attestry/core/register";
 import { yieldToRequests } from "@attestry/platform/internal/system";
 import type { NewStep } from "../store/state/draft-changes.ts";
 import type { WriteLock } from "../store/state/register-context.ts";
@@ -87,9 +87,10 @@ async function* regroup(decidedBatches: AsyncIterable<readonly ImportedStep[]>):
 async function approveImportedStep(
   { issuer, now }: ImportWriter,
   register: string,
-  { stepBytes, number, updatedRecords }: ImportedStep,
+  { stepBytes, number, updatedRecords, application }: ImportedStep,
 ): Promise<NewStep> {
   const approval = await signApproval(encodeHex(sha256(stepBytes)), issuer.signer);
   const body = encodeRegisteredStep({ step: stepBytes, approvals: [approval], orders: [], entered: now() });
-  return { register, number, body, recordsAfter: updatedRecords };
+  const approved = application && { ...application, approvals: [writeApproval(approval)] };
+  return { register, number, body, recordsAfter: updatedRecords, application: approved, isImported: true };
 }

@@ -1,12 +1,13 @@
-/** The recorder's documents as news of the land that they affect. The news tells only what the land's public page lists. */
+/** The recorder's documents as news of the land that they affect. The news tells only what the public may see. */
 
 import type { ParcelInstrument, RegisterNews } from "@attestry/core/client";
 import { feeCorrectionStepName } from "@attestry/core/internal/register";
 import { isGranted, type RecordState } from "@attestry/core/register";
+import { findLaterInstruments, kindLabelOf } from "../kinds/recorder/later-instruments.ts";
 import type { Shown } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { NewsItem } from "../store/register-store.ts";
-import type { ReadContext } from "../store/state/register-context.ts";
+import { type ReadContext, requireRecord } from "../store/state/register-context.ts";
 import type { NewsFilter } from "../store/tables/news-queries.ts";
 import { readPublicPlace } from "./news-view.ts";
 import { createRegisterView } from "./register-view.ts";
@@ -16,16 +17,37 @@ type ListedDocument = Pick<ParcelInstrument, "number" | "kindLabel"> & { readonl
 /** These steps change nothing about the land. An alert would also draw attention to what was shielded. */
 const silentSteps: readonly string[] = ["shield", feeCorrectionStepName];
 
-/** The documents that name the land, and those that refer to one of them. */
+/** The documents that name the land, and those that refer to one of them or did so until they were voided. */
 async function listDocuments(context: ReadContext, title: RecordState): Promise<ListedDocument[]> {
   const { grants } = await createRegisterView(context, title.register, anonymousViewer).visibilityOf(title);
   if (!isGranted(grants, "parcels")) return [];
 
   const { parcelIndexes } = await context.kindOf(title.register).readExtractLists(context, title);
-  return parcelIndexes.flatMap(({ register, instruments }) => {
-    const documents = instruments.flatMap((instrument) => [instrument, ...(instrument.laterInstruments ?? [])]);
-    return [...new Map(documents.map((document) => [document.number, { ...document, register }])).values()];
-  });
+  const documents = new Map<string, ListedDocument>();
+  for (const { register, instruments } of parcelIndexes)
+    for (const instrument of instruments) {
+      const voided = await listVoided(context, register, instrument);
+      for (const document of [instrument, ...(instrument.laterInstruments ?? []), ...voided])
+        documents.set(`${register}/${document.number}`, { ...document, register });
+    }
+  return [...documents.values()];
+}
+
+/** The page no longer lists a canceled or struck release, but its mortgage burdens the land again. */
+async function listVoided(
+  context: ReadContext,
+  register: string,
+  { number, laterInstruments = [] }: ParcelInstrument,
+): Promise<ListedDocument[]> {
+  const view = createRegisterView(context, register, anonymousViewer);
+  const record = await requireRecord(context, register, number);
+  const { voided } = await findLaterInstruments(context, view, record, (await view.visibilityOf(record)).grants);
+
+  const listedNumbers = [number, ...laterInstruments.map((later) => later.number)];
+  const profile = await context.profiles.readParsed(register);
+  return voided
+    .filter(({ refers }) => refers.some((referred) => listedNumbers.includes(referred)))
+    .map(({ number, kind }) => ({ register, number, ...(kind && { kindLabel: kindLabelOf(profile, kind) }) }));
 }
 
 async function describeEvent(

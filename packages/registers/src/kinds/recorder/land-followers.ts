@@ -3,11 +3,14 @@
  * This errs toward a match: `views/document-news.ts` decides what is sent.
  */
 
+import type { OldRecord } from "@attestry/core/client";
 import { fallbackIf, hasCode } from "@attestry/core/internal/fallback";
 import { accessOfRecord, kindFields, parcelRole, referencesOf } from "@attestry/core/internal/register";
-import type { RecordState } from "@attestry/core/register";
+import { secondsPerDay } from "@attestry/core/internal/units";
+import type { RecordState, Rules } from "@attestry/core/register";
 import { shortParcelNumbersOf } from "../../fields/names/parcel-numbers.ts";
 import { numberWordsOf } from "../../fields/search-words.ts";
+import { dayField } from "../../records/mentions.ts";
 import { findCandidates } from "../../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
@@ -20,6 +23,8 @@ type NewStep = Parameters<WriteLock["registerSteps"]>[0][number];
 
 /** A release may refer to an assignment, which refers to the mortgage that names the parcel. */
 const maxReferenceDepth = 4;
+/** An imported instrument that was recorded longer ago is history, so an old index does not flood the followers. */
+const newsPeriodSeconds = 90 * secondsPerDay;
 
 /** The same lock, whose `registerSteps` adds the notes. So no way to change an instrument can omit them. */
 export function notingLandFollowers(tx: WriteLock): WriteLock {
@@ -32,17 +37,38 @@ export function notingLandFollowers(tx: WriteLock): WriteLock {
 
 async function withLandFollowers(context: ReadContext, step: NewStep): Promise<NewStep> {
   const { application, recordsAfter } = step;
-  if (application === undefined || !listInstrumentRegisters(context).includes(application.register)) return step;
+  if (application === undefined || step.isImported) return step;
+  if (!listInstrumentRegisters(context).includes(application.register)) return step;
 
-  const parcels = await listAffectedParcels(context, application, recordsAfter);
+  const notes = await noteFollowers(context, await listAffectedParcels(context, application, recordsAfter));
+  if (notes.length === 0) return step;
+  return { ...step, application: { ...application, notes: [...(application.notes ?? []), ...notes] } };
+}
+
+/** The notes for a recent instrument that is being imported. Its values are not stored yet, so they come from its row. */
+export async function noteImportFollowers(
+  context: ReadContext,
+  { register, kind }: Rules,
+  { entries = [], fields = {} }: OldRecord,
+): Promise<ApplicationNote[]> {
+  const isRecent = Date.parse(fields[dayField] ?? "") / 1000 > context.now() - newsPeriodSeconds;
+  if (kind !== "recorder" || !isRecent) return [];
+  if (accessOfRecord(await context.profiles.readParsed(register), fields) === "entitled") return [];
+
+  return noteFollowers(
+    context,
+    entries.flatMap((entry) => (entry.kind === parcelRole && entry.name) || []),
+  );
+}
+
+async function noteFollowers(context: ReadContext, parcels: readonly string[]): Promise<ApplicationNote[]> {
   const notes: ApplicationNote[] = [];
   for (const register of parcels.length === 0 ? [] : context.ruleBook.registers) {
     if (!(await isLandRegister(context, register))) continue;
     const followers = await context.reader.listFollowers(register, await findTitles(context, register, parcels));
     if (followers.length > 0) notes.push({ kind: "land-followers", register, followers, time: context.now() });
   }
-  if (notes.length === 0) return step;
-  return { ...step, application: { ...application, notes: [...(application.notes ?? []), ...notes] } };
+  return notes;
 }
 
 /** The numbers of the titles that a registered step of an instrument may affect. The notes name no title. */

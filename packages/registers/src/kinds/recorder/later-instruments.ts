@@ -27,6 +27,8 @@ export interface LaterInstruments {
   readonly later: readonly ReadInstrument[];
   /** Their records, and those that no longer count: struck, removed, canceled, or referring in error. None of them is hidden. */
   readonly records: readonly RecordState[];
+  /** Those that were struck or canceled, and of which the viewer may know whom and what they concern. */
+  readonly voided: readonly IndexedInstrument[];
   /** Whether one that counts is left out, since the viewer may not know whom or what it concerns. */
   readonly hasHidden: boolean;
   /** Whether there were too many to read. */
@@ -74,6 +76,7 @@ export async function findLaterInstruments(
   const instrument = await readInstrument(context, record, grants);
   const later = new Map<string, ReadInstrument>();
   const records = new Map<string, RecordState>();
+  const voided: IndexedInstrument[] = [];
   let hasHidden = false;
   let remaining = maxReferences;
   const targets = [instrument];
@@ -91,9 +94,12 @@ export async function findLaterInstruments(
       const isGone = isRemoved(context, other) || view.rules.revoked.includes(other.state);
       const isHidden = !isGone && (!isGranted(own, "links") || hidesNames);
       if (!isHidden) records.set(other.number, other);
-      if (isGone || !read.refers.includes(target.number) || (await readVoidingOrder(context, other)) !== undefined)
-        continue;
+      if (!read.refers.includes(target.number)) continue;
       if (target !== instrument && continues(target) && concernsAnother(read, target, instrument)) continue;
+      if (isGone || (await readVoidingOrder(context, other)) !== undefined) {
+        if (isGranted(own, "links") && !hidesNames && ![read, target].some(hidesParcel)) voided.push(read);
+        continue;
+      }
       hasHidden ||= isHidden;
       if (isHidden) continue;
       later.set(other.number, { ...read, isUnderReview: await isUnderReview(context, other) });
@@ -101,7 +107,7 @@ export async function findLaterInstruments(
     }
   }
   const sorted = [...later.values()].sort(byRecording);
-  return { instrument, later: sorted, records: [...records.values()], hasHidden, isCut: remaining <= 0 };
+  return { instrument, later: sorted, records: [...records.values()], voided, hasHidden, isCut: remaining <= 0 };
 }
 
 /** One assignment may pass on many mortgages. A paper that names it with another of those says nothing of this one. */

@@ -4,10 +4,16 @@ import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
 import { isHidingStep } from "@attestry/core/internal/register";
 import { hidesLink, isPublicRegister, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
+import { toApprovalInput } from "../../applications/approvals.ts";
+import { createEvaluator } from "../../applications/evaluator.ts";
+import { findTaking } from "../../applications/takings/guard-taking.ts";
+import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { hiddenStepName } from "../audience/sealed-original.ts";
 
-type ListedApplication = Pick<ApplicationSummary, "application" | "name" | "lodgedAt">;
+interface ListedApplication extends Pick<ApplicationSummary, "application" | "name" | "lodgedAt"> {
+  readonly taking?: { readonly objectUntil: string | undefined } | undefined;
+}
 
 /**
  * In a register that is not public, an extract says that a change is pending, but not which one. It leaves out requests to
@@ -15,23 +21,43 @@ type ListedApplication = Pick<ApplicationSummary, "application" | "name" | "lodg
  * @param isOwnExtract whether a party gets it, who must not learn of applications that their own page does not show
  */
 export async function listPendingForExtract(
-  { reader, ruleBook }: ReadContext,
+  context: ReadContext,
   record: RegisterRecord,
   isOwnExtract: boolean,
 ): Promise<ListedApplication[] | undefined> {
-  const { rules } = ruleBook.current(record.register);
-  const waiting = await reader.listWaiting(record.register, [record.number]);
-  const pending = waiting.map(({ number, step, time }) => ({
-    application: number,
-    name: step.name,
-    lodgedAt: toIsoTime(time),
-  }));
-  if (isPublicRegister(rules)) return pending;
+  const { rules } = context.ruleBook.current(record.register);
+  const waiting = await context.reader.listWaiting(record.register, [record.number]);
+  if (isPublicRegister(rules))
+    return Array.fromAsync(waiting, async (application) => ({
+      ...summarize(application),
+      taking: await describeTaking(context, rules, application),
+    }));
 
-  const listed = (isOwnExtract ? record.applications : pending)
+  const listed = (isOwnExtract ? record.applications : waiting.map(summarize))
     .filter(({ name }) => !isSecretStep(rules, name))
     .map(({ application, lodgedAt }) => ({ application, name: hiddenStepName, lodgedAt }));
   return listed.length === 0 ? undefined : listed;
+}
+
+function summarize({ number, step, time }: RegisterApplication): ListedApplication {
+  return { application: number, name: step.name, lodgedAt: toIsoTime(time) };
+}
+
+/** Undefined unless the application takes a right from a holder who has not signed. An outside signer ends the notice. */
+async function describeTaking(
+  context: ReadContext,
+  rules: Rules,
+  application: RegisterApplication,
+): Promise<ListedApplication["taking"]> {
+  const input = await createEvaluator(context, rules).buildDecisionInput(
+    application.step,
+    toApprovalInput(application),
+  );
+  const taking = await findTaking(context, input);
+  if (taking === undefined) return undefined;
+
+  const { isConfirmed, noticeEnd = 0 } = taking;
+  return { objectUntil: !isConfirmed && noticeEnd > context.now() ? toIsoTime(noticeEnd) : undefined };
 }
 
 function isSecretStep(rules: Rules, name: string): boolean {

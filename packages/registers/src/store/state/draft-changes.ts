@@ -32,8 +32,10 @@ export interface NewStep {
   readonly body: Uint8Array;
   /** The records as they are after the step, its own first. */
   readonly recordsAfter: readonly RecordState[];
-  /** The step's application, with its latest approvals; undefined for an imported record, which has none. */
+  /** The step's application, with its latest approvals; an imported record has one only to carry alerts. */
   readonly application?: RegisterApplication | undefined;
+  /** Whether its values are stored together with the step, and not earlier with an application. */
+  readonly isImported?: boolean;
   /** The entries of its own record's papers that stay current, since it changes nothing that they say. */
   readonly lastingPapers?: readonly number[] | undefined;
   /** Set if it changes whether its instrument is void: the copies that end with the record's extracts, and why all do. */
@@ -196,7 +198,7 @@ export function listValueHashesToLock(steps: readonly NewStep[], secrets: readon
 /** Records the `ValueStatus` of each value that the step supplies, and of each that it names without supplying it. */
 async function draftValues(
   { draft, prover, store }: DraftContext,
-  { register, recordsAfter, application }: NewStep,
+  { register, recordsAfter, application, isImported }: NewStep,
   recordsBefore: readonly RecordState[],
   suppliedTags: ReadonlyMap<string, Uint8Array | undefined>,
 ): Promise<void> {
@@ -205,7 +207,7 @@ async function draftValues(
   );
   const addedHashes = new Set(findNewHashes(recordsBefore, recordsAfter));
   const namedParties = parties.filter((party) => suppliedTags.has(party) && !addedHashes.has(party)); // the names of parties with keys
-  if (application === undefined)
+  if (application === undefined || isImported)
     return draftValueStatuses(
       prover,
       draft,
