@@ -124,7 +124,12 @@ async function measureOffice(folder: string, count: number, hasLaterNights: bool
   await waitUntilIdle(office.pid);
   // The notary may begin the night as soon as the feed is set up, so that counts too.
   const before = treeSeconds(office.pid);
-  await createFeedClient(office).propose(register, { target: "register", folder: register, mapping: browardMapping });
+  await createFeedClient(office).propose(register, {
+    target: "register",
+    publishes: "records",
+    folder: register,
+    mapping: browardMapping,
+  });
   await measureNight(office, { added: count });
   const firstNight: Figure = {
     name: `a feed's first night of ${count} documents: processor time for each`,

@@ -14,10 +14,8 @@ test("the command sends exports, whose images verify, and shows and decides thei
   const ask = async (line: string) => (await runJson(argsOf(line), { home })).values.at(-1);
   const sender = await ask("token add exporter --role creator");
   writeFileSync(join(home, "sender.token"), sender.token);
-  writeFileSync(
-    join(home, "feed.json"),
-    JSON.stringify({ target: "register", sender: sender.id, mapping: browardMapping }),
-  );
+  const settings = { target: "register", sender: sender.id, mapping: browardMapping };
+  writeFileSync(join(home, "feed.json"), JSON.stringify(settings));
   writeExport(join(home, "monday"), browardExport([{ number: "101" }, { number: "102" }]));
   writeExport(
     join(home, "tuesday"),
@@ -26,17 +24,8 @@ test("the command sends exports, whose images verify, and shows and decides thei
   writeFileSync(join(home, "swapped.tif"), tiffOf("swapped"));
   assert.match((await say("feed set instruments feed.json")).stdout, /^Feed instruments: approved/);
   const unchosen = await say("feed status instruments");
-  assert.match(
-    unchosen.stdout,
-    /What the public gets now: The index and the images.*\n {2}Choose what the public gets/,
-  );
+  assert.match(unchosen.stdout, /What the public gets now: Proofs only.*\n {2}A deleted file may raise no alarm/);
   assert.equal(unchosen.code, 0);
-  const settings = { target: "register", publishes: "proofs", sender: sender.id, mapping: browardMapping };
-  writeFileSync(join(home, "feed.json"), JSON.stringify(settings));
-  assert.match(
-    (await say("feed set instruments feed.json")).stdout,
-    /gets now: Proofs only.*\n {2}A deleted file may raise no alarm/,
-  );
   assert.doesNotMatch((await say("feed set instruments --repeats-files yes")).stdout, /A deleted file/);
   assert.deepEqual((await ask("feed status instruments")).settings, { ...settings, repeatsFiles: true });
 

@@ -13,7 +13,12 @@ test("a sent night shows its progress to its sender and in the status, and survi
   const { server, admin } = await startFeedOffice(t);
   const access = createAccessClient({ url: server.url, token: server.token });
   const sender = await access.addToken({ name: "exporter", roles: ["creator"] });
-  await admin.propose("instruments", { target: "register", sender: sender.id, mapping: browardMapping });
+  await admin.propose("instruments", {
+    target: "register",
+    publishes: "records",
+    sender: sender.id,
+    mapping: browardMapping,
+  });
   const folder = realpathSync(temporaryFolder(t));
   writeExport(folder, browardExport([{ number: "101" }, { number: "102" }, { number: "103" }]));
   const options = { url: server.url, token: sender.token ?? assert.fail() };

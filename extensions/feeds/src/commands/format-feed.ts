@@ -66,8 +66,8 @@ export function formatFeed(feed: FeedState): string[] {
     `Feed ${name}: ${settings === undefined ? inactive : "approved"}. Open alarms: ${openAlarms}.`,
     ...(proposed ? [`  ${proposed.ledgerWait?.message ?? `Its new settings wait for ${approval}`}`] : []),
     ...(publication ? [`  ${now} ${names[publication.shows]}. ${texts[publication.shows]}`] : []),
-    ...(publication?.needsChoice && proposed?.settings.publishes === undefined
-      ? ['  Choose what the public gets: set the feed again, with "publishes": "proofs" (recommended) or "records".']
+    ...(publication?.needsChoice && proposed === undefined
+      ? ['  Its records stay unpublished until its settings have "publishes" and, for court orders, the seal.']
       : []),
     ...(settings && isUnanswered(proposed?.settings ?? settings)
       ? [

@@ -28,7 +28,10 @@ test("the command sends each dated set once, and exits with 1 while something is
   const sender = (await runJson(argsOf("token add exporter --role creator"), { home })).values.at(-1);
   writeFileSync(join(home, "sender.token"), sender.token);
   const mapping = { ...browardMapping, scope: "changes" };
-  writeFileSync(join(home, "feed.json"), JSON.stringify({ target: "register", sender: sender.id, mapping }));
+  writeFileSync(
+    join(home, "feed.json"),
+    JSON.stringify({ target: "register", publishes: "records", sender: sender.id, mapping }),
+  );
   await say("feed set instruments feed.json");
   async function send(folder: string, files: Parameters<typeof writeExport>[1]) {
     writeExport(join(home, folder), files);

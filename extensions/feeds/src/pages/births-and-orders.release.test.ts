@@ -22,8 +22,9 @@ test("fed births and orders in the browser", async (t) => {
     const tables = [{ file: "t.csv", number: "{no}", fields, files: ["{no}.tif"] }];
     await feeds.propose(name, {
       target: "register",
+      publishes: "records",
       folder: name,
-      mapping: { scope: "full", isFileOptional: true, tables },
+      mapping: { scope: "full", seal: "none", isFileOptional: true, tables },
     });
     for (const [index, files] of nights.entries()) {
       writeExport(join(root, name, String(index)), files);

@@ -35,7 +35,7 @@ function listConditions(words: FeedWords, feed: FeedState, language: string): st
     proposed !== undefined && (proposed.proposal === undefined ? conditions.lapsed : approval),
     ...describeProblems(words, feed, (time) => formatTime(new Date(time), language)),
     settings !== undefined && isUnanswered(proposed?.settings ?? settings) && conditions.unanswered,
-    feed.publication?.needsChoice === true && proposed?.settings.publishes === undefined && publication.needsChoice,
+    feed.publication?.needsChoice === true && proposed === undefined && publication.needsChoice,
   ].filter((text) => text !== false);
 }
 

@@ -13,7 +13,7 @@ export const feedCodes: Readonly<Record<FeedCode, CodeDefinition>> = {
     "The register's officers approve it as a change of the rules. If that has lapsed, save the feed again.",
   ]),
   "feed-unchosen": toDo(({ about }) => [
-    `Choose what the public gets from the feed ${about}. Until then, it publishes whatever its register's rules show.`,
+    `Choose what the public gets from the feed ${about} and, for court orders, say which rows are sealed. Until then, its records stay unpublished.`,
     `Change its settings on the feed's page, or set "publishes" to "proofs" (recommended) or "records" in its file. The officers then approve.`,
   ]),
   "feed-unanswered": toDo(({ about }) => [

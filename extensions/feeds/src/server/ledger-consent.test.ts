@@ -16,7 +16,12 @@ test("a first ledger needs officers in a public register that has a feed, which 
   const { shield: _shield, ...otherSteps } = steps;
   await admin.proposeRules("fed", JSON.stringify({ ...plain, steps: otherSteps }));
   const tables = browardMapping.tables.map(({ files: _, ...table }) => table);
-  const settings = { target: "register", folder: "fed", mapping: { ...browardMapping, tables } } as const;
+  const settings = {
+    target: "register",
+    publishes: "records",
+    folder: "fed",
+    mapping: { ...browardMapping, tables },
+  } as const;
   await createFeedClient({ url: server.url, token: server.token }).propose("fed", settings);
 
   const rules = JSON.stringify({ ...(await readRules("fed")), ledger });

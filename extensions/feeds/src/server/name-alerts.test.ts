@@ -26,7 +26,7 @@ test("an instrument that loses its restricted kind alerts those who follow its n
   await counter.correctIndex(clerk, number, { version: 1, note: "Mistyped", values: { kind: "lien" } });
 
   const mapping = { ...mappingWith(), isFileOptional: true };
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping });
+  await feeds.propose(localPrincipal, register, { target: "register", publishes: "records", folder: "a", mapping });
   for (const [night, code] of ["DD214", "L"].entries()) {
     const index = `no|code|name|parcel|day|refers|mark\n96001|${code}|${usual.name}||1/5/2026||`;
     writeExport(join(feedsFolder, "a", String(night)), { "index.txt": index });

@@ -11,7 +11,12 @@ test("a feed is listed until it is stopped", async (t) => {
   await startInstruments(server);
   const feeds = createFeedClient(contactOf(server));
   const sender = await createAccessClient(contactOf(server)).addToken({ name: "Exporter", roles: ["creator"] });
-  await feeds.propose("instruments", { target: "register", sender: sender.id, mapping: browardMapping });
+  await feeds.propose("instruments", {
+    target: "register",
+    publishes: "records",
+    sender: sender.id,
+    mapping: browardMapping,
+  });
   assert.match(JSON.stringify(await askThrice(feeds.list)), /"name":"instruments"/);
   assert.deepEqual(await askThrice(() => feeds.listNights("instruments")), []);
   const askForSettings = () => server.ask("GET", "/v1/feeds/instruments/settings", { token: sender.token ?? "" });

@@ -203,7 +203,12 @@ test("other offices' nights", async (t) => {
     await assert.rejects(registrar.decide(register, signed.id, "accepted", "Why not"), /Somebody has signed/);
     assert.equal((await valuesOf(register, "2026-000002"))["name"], "Cyd Cedar");
 
-    const moved = await admin.propose(register, { target: "register", folder: "elsewhere", mapping: birthMapping });
+    const moved = await admin.propose(register, {
+      target: "register",
+      publishes: "records",
+      folder: "elsewhere",
+      mapping: birthMapping,
+    });
     assert.equal(moved.settings?.folder, register);
     assert.equal(moved.proposed?.settings.folder, "elsewhere");
   });

@@ -9,13 +9,16 @@ import { listConditions } from "./model/feed-conditions.ts";
 
 const register = "instruments";
 
-test("a feed asks until its officers approve a choice, which only another choice undoes", async (t) => {
+test("a feed publishes no record until its officers approve that choice", async (t) => {
   const { server, admin, anybody, setUp, deliver } = await startFeedOffice(t);
   const operator = countyAt(server).admin;
   const readPublication = async () => (await admin.get(register)).publication;
-  const unchosen = await setUp(register, browardMapping);
-  assert.deepEqual(listConditions(unchosen), [{ condition: "unchosen" }, { condition: "untried" }]);
+  const unchosen = { target: "register", folder: register, repeatsFiles: true, mapping: browardMapping } as const;
+  assert.deepEqual(listConditions(await admin.propose(register, unchosen)), [{ condition: "untried" }]);
   await deliver(register, browardExport([{ number: "101" }]));
+  assert.deepEqual(await anybody.lookUp(register, "esparza"), { records: [], unpublished: true });
+
+  await setUp(register, browardMapping, "records");
   const { visibility } = JSON.parse((await anybody.rules(register)).text);
   const recorder = createPerson();
   await operator.proposeOfficials(register, { recorder: [recorder.party] });
@@ -23,17 +26,22 @@ test("a feed asks until its officers approve a choice, which only another choice
   assert.equal((await setUp(register, browardMapping)).proposed, undefined, "the same settings need no approval");
 
   const waiting = await setUp(register, browardMapping, "proofs");
-  assert.deepEqual(waiting.publication, { shows: "images", needsChoice: true });
+  assert.deepEqual(waiting.publication, { shows: "images", needsChoice: false });
   await approve(waiting.proposed?.proposal);
   assert.deepEqual(listConditions(await admin.get(register)), [{ condition: "working" }]);
 
   const reopened = JSON.stringify({ ...JSON.parse((await anybody.rules(register)).text), visibility });
   await approve((await operator.proposeRules(register, reopened)).proposal?.id);
-  assert.deepEqual(await readPublication(), { shows: "images", needsChoice: true }, "the rules decide");
+  assert.deepEqual(
+    await readPublication(),
+    { shows: "images", needsChoice: true },
+    "the rules contradict the settings",
+  );
+  assert.deepEqual(await anybody.search(register, "esparza"), []);
   await approve((await setUp(register, browardMapping, "proofs")).proposed?.proposal);
 
   assert.equal((await admin.stop(register)).publication?.shows, "proofs");
-  await approve((await setUp(register, browardMapping)).proposed?.proposal);
+  await approve((await admin.propose(register, unchosen)).proposed?.proposal);
   assert.deepEqual(await readPublication(), { shows: "proofs", needsChoice: false });
   assert.deepEqual(await anybody.lookUp(register, "esparza"), { records: [], unpublished: true });
 

@@ -143,7 +143,7 @@ test("an export that is taken again brings back nothing that a later one has set
   const feedsFolder = temporaryFolder(t);
   const { feeds } = await openFeedCounter(t, { feedsFolder });
   const mapping = { ...browardMapping, scope: "changes" } as const;
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "daily", mapping });
+  await feeds.propose(localPrincipal, register, { target: "register", publishes: "records", folder: "daily", mapping });
   const listOpen = () => feeds.listAlarms(localPrincipal, register, { state: "open" });
   async function deliver(night: number, documents: readonly BrowardDocument[]): Promise<void> {
     writeExport(join(feedsFolder, "daily", `night-${night}`), browardExport(documents));
@@ -194,7 +194,12 @@ test("a group of recordings is carried out although the notary failed in the mid
 test("accepting a group of version 0.5.0 asks for an alarm for each", { skip: skipUnlessRelease() }, async (t) => {
   const feedsFolder = temporaryFolder(t);
   const { feeds, access, notary } = await openFeedCounter(t, { feedsFolder });
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "daily", mapping: browardMapping });
+  await feeds.propose(localPrincipal, register, {
+    target: "register",
+    publishes: "records",
+    folder: "daily",
+    mapping: browardMapping,
+  });
   async function deliver(night: string): Promise<void> {
     const documents = numbers.map((number) => ({ number, price: `${night}${number}.00` }));
     writeExport(join(feedsFolder, "daily", night), browardExport(documents));

@@ -63,11 +63,11 @@ test("a feed reads nothing outside its export", async (t) => {
 
   const mapping = { scope: "changes", tables: [table] };
   for (const folder of ["..", outside, "a/b"])
-    await assert.rejects(admin.propose(register, { target: "register", folder, mapping }), {
+    await assert.rejects(admin.propose(register, { target: "register", publishes: "records", folder, mapping }), {
       code: "MALFORMED_REQUEST",
     });
   symlinkSync(outside, join(root, "linked"));
-  await admin.propose(register, { target: "register", folder: "linked", mapping });
+  await admin.propose(register, { target: "register", publishes: "records", folder: "linked", mapping });
   assert.equal((await admin.takeNow(register)).waiting?.code, "no_folder");
 });
 

@@ -60,7 +60,7 @@ test("a sender's token that is revoked sends nothing", async (t) => {
   const { server, admin } = await startFeedOffice(t);
   const access = createAccessClient({ url: server.url, token: server.token });
   const { id, token } = await access.addToken({ name: "Exporter", roles: ["creator"] });
-  await admin.propose(register, { target: "register", sender: id, mapping: browardMapping });
+  await admin.propose(register, { target: "register", publishes: "records", sender: id, mapping: browardMapping });
   const headers = { authorization: `Bearer ${token}`, "content-type": "application/vnd.attestry.feed-export" };
   const readStatuses = async () => ({
     settings: (await server.fetch(`/v1/feeds/${register}/settings`, { headers })).status,
@@ -252,7 +252,7 @@ test("a feed whose logged actions were damaged at the reopening warns of lost ex
   assert.equal(await hasLostExports(register), true);
 
   const mapping = { scope: "changes", tables: [{ file: "orders.csv", number: "{No}" }] } as const;
-  await feeds.propose(later, { target: "register", folder: later, mapping });
+  await feeds.propose(later, { target: "register", publishes: "records", folder: later, mapping });
   writeExport(join(root, later, "night-1"), { "orders.csv": "No\nA-1\n" });
   assert.equal(await hasLostExports(later), false);
 });

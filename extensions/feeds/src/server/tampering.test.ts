@@ -67,7 +67,7 @@ test("a mail that is sent after a respelling still reaches whoever follows the f
   const { feeds, registers, vault } = await openFeedCounter(t, { feedsFolder });
   const { context } = registers.keeper;
   const mapping = { ...browardMapping, isFileOptional: true };
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping });
+  await feeds.propose(localPrincipal, register, { target: "register", publishes: "records", folder: "a", mapping });
   const nights = [
     [],
     [{ number: "2", grantor: "ALDER,MONA" }],

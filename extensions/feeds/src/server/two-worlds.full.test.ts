@@ -55,7 +55,7 @@ test("the records of a feed of proofs only affect no response to a stranger", as
       target: "register",
       publishes: "proofs",
       folder: register,
-      mapping: { scope: "full", tables: [table] },
+      mapping: { scope: "full", seal: "none", tables: [table] },
     });
   }
   await first.fetch("/tsa/certificates"); // made on first use, with random serial numbers

@@ -105,7 +105,12 @@ test("a name that version 0.5.0 replaced by CONFIDENTIAL withholds the image unt
   const feedsFolder = temporaryFolder(t);
   const { feeds, registers, counter } = await openFeedCounter(t, { feedsFolder });
   const { context } = registers.keeper;
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping: browardMapping });
+  await feeds.propose(localPrincipal, register, {
+    target: "register",
+    publishes: "records",
+    folder: "a",
+    mapping: browardMapping,
+  });
   writeExport(join(feedsFolder, "a", "1"), browardExport([{ number: "1" }]));
   await feeds.takeNow(register);
   const readRecord = async () => (await context.reader.readRecord(register, "1")) ?? assert.fail();

@@ -11,7 +11,12 @@ import { browardExport, browardMapping, writeExport } from "../../test-kit/serve
 test("registers that are opened without feeds withhold what was fed, and erase none of it by halves", async (t) => {
   const [feedsFolder, register] = [temporaryFolder(t), "instruments"];
   const { feeds, registers, vault } = await openFeedCounter(t, { feedsFolder });
-  await feeds.propose(localPrincipal, register, { target: "register", folder: "a", mapping: browardMapping });
+  await feeds.propose(localPrincipal, register, {
+    target: "register",
+    publishes: "records",
+    folder: "a",
+    mapping: browardMapping,
+  });
   writeExport(join(feedsFolder, "a", "night"), browardExport([{ number: "101" }]));
   await feeds.takeNow(register);
   const { context } = registers.keeper;

@@ -7,7 +7,12 @@ import { browardExport, browardMapping, writeExport } from "../server/feeds.ts";
 /** Two nights of the recorder's own system. The second has another image. */
 export async function startFeed({ url, token }: VaultServer, root: string): Promise<void> {
   const feeds = createFeedClient({ url, token });
-  await feeds.propose("instruments", { target: "register", folder: "recorder", mapping: browardMapping });
+  await feeds.propose("instruments", {
+    target: "register",
+    publishes: "records",
+    folder: "recorder",
+    mapping: browardMapping,
+  });
   for (const image of ["first", "second"]) {
     writeExport(join(root, "recorder", image), browardExport([{ number: "1001", image }]));
     await feeds.takeNow("instruments");

@@ -121,7 +121,7 @@ export interface FeedOffice {
   readonly registrar: FeedClient;
   readonly staff: RegisterClient;
   readonly anybody: RegisterClient;
-  /** Sets up the register's feed, from a folder of its name. Until its offices are filled, that needs no approval. */
+  /** Sets up the register's feed, from a folder of its name. Until its offices are filled, that needs no approval. By default it publishes its records, and has no sealed order. */
   setUp(register: string, mapping: FeedMapping, publishes?: "proofs" | "records"): Promise<FeedState>;
   /** The steps that name this file, as the public sees them. */
   findSteps(file: Uint8Array): Promise<PaperStep[]>;
@@ -145,13 +145,13 @@ export async function startFeedOffice(t: TestContext, options: Partial<ServerOpt
     registrar,
     staff: createRegisterClient({ url, token: registrarToken }),
     anybody: createRegisterClient({ url }),
-    setUp: (register, mapping, publishes) =>
+    setUp: (register, mapping, publishes = "records") =>
       admin.propose(register, {
         target: "register",
         folder: register,
         repeatsFiles: mapping.scope === "full",
-        mapping,
-        ...(publishes && { publishes }),
+        mapping: register === "court-orders" ? { seal: "none", ...mapping } : mapping,
+        publishes,
       }),
     findSteps: async (file) => (await (await server.fetch(`/v1/papers/${encodeHex(sha256(file))}`)).json()).steps,
     async deliver(register, files) {

@@ -44,6 +44,7 @@ const miamiDadeFamily: OfficeLayout = {
   name: "Miami-Dade's family cases",
   feed: "court-orders",
   mapping: {
+    seal: "none",
     scope: "full",
     tables: [
       {

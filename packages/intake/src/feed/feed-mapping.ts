@@ -58,6 +58,8 @@ export interface FeedMapping {
   readonly firstYear?: number;
   /** Takes a holder's cell such as "ASH AL & BO" as one holder. Without it, a new record with such a cell is refused. */
   readonly doubtfulNames?: "one holder";
+  /** Says that no export has a sealed record. A register that can hide records needs this, or a column for the seal. */
+  readonly seal?: "none";
   /** A file that the office's system writes last. Without one, an export is complete once it has stopped changing. */
   readonly doneFile?: string;
   /** Whether a new record is taken although its file is missing. */
@@ -88,6 +90,7 @@ const tableSchema = exactObject({
   skipLines: optional(wholeNumber(0, 1000)),
   positions: optional(positionsSchema),
   sheet: optional(v.string()),
+  appliesFormats: optional(v.boolean()),
   empty: optional(emptyTextsSchema),
   isOptional: optional(v.boolean()),
   id: optional(valueSchema),
@@ -110,6 +113,7 @@ const mappingSchema = exactObject({
   datePattern: optional(textMatching(isDatePattern, 'a pattern such as "MMDDYYYY" or "MM/DD/YY"')),
   firstYear: optional(wholeNumber(1600, 2099)),
   doubtfulNames: optional(v.literal("one holder")),
+  seal: optional(v.literal("none")),
   doneFile: optional(pathSchema),
   isFileOptional: optional(v.boolean()),
   tables: v.array(tableSchema),

@@ -53,8 +53,14 @@ export interface TableColumns {
   readonly dropsAllPlaceholders?: boolean;
 }
 
-/** A `key` names a record or a file, so it is empty if any of its columns is. */
-export type ValueUse = CellUse | "key";
+/**
+ * A `key` names a record or a file, so it is empty if any of its columns is. A `standing` is a status or a seal, where an
+ * empty cell is a code like any other.
+ */
+export type ValueUse = CellUse | "key" | "standing";
+
+/** What a code of the seal's column means if its record is not sealed. */
+export const notSealed = "not sealed";
 
 const columnPattern = /\{([^{}|]+)(?:\|(date|year|nonzero|pad[1-9]\d?))?\}/g;
 
@@ -108,7 +114,7 @@ function createColumnReader(
   };
 }
 
-function createTemplateReader(template: string, table: TableColumns, use: ValueUse): ValueReader {
+function createTemplateReader(template: string, table: TableColumns, use: CellUse | "key"): ValueReader {
   const isKey = use === "key";
   const cellUse = use === "text" && joinsWords(template) ? "name" : use;
   const readers = Array.from(template.matchAll(columnPattern), ([, column = "", format]) =>
@@ -135,17 +141,19 @@ function createTemplateReader(template: string, table: TableColumns, use: ValueU
 /** @throws as `TableColumns.positionOf` */
 export function createValueReader(value: FeedValue | undefined, table: TableColumns, use: ValueUse): ValueReader {
   if (value === undefined) return () => "";
-  if (typeof value === "string") return createTemplateReader(value, table, use);
-  const ownUse = value.codes === undefined || use === "key" ? use : "code";
+  const plainUse = use === "standing" ? "code" : use;
+  if (typeof value === "string") return createTemplateReader(value, table, plainUse);
+  const ownUse = value.codes === undefined || use === "key" ? plainUse : "code";
   const readFirst = createTemplateReader(value.from, table, ownUse);
   const readSecond = createValueReader(value.or, table, ownUse);
   const read: ValueReader = (cells) => readFirst(cells) || readSecond(cells);
   if (value.codes === undefined) return read;
   const meanings = new Map(Object.entries(value.codes).map(([code, meaning]) => [code.toLowerCase(), meaning]));
   const column = value.from.matchAll(columnPattern).next().value?.[1] ?? "";
+  const emptyMeaning = use === "standing" && value.otherwise === undefined ? undefined : "";
   return (cells) => {
     const text = read(cells);
-    const meaning = meanings.get(text.toLowerCase()) ?? (text === "" ? "" : value.otherwise);
+    const meaning = meanings.get(text.toLowerCase()) ?? (text === "" ? emptyMeaning : value.otherwise);
     if (meaning === undefined) throw new BadCellError("code", column);
     return meaning;
   };

@@ -46,9 +46,10 @@ export {
   withWidth,
 } from "./draft/table-sample.ts";
 export { dayFormatOf, type FeedMapping, type FeedTable, listMappedStates, parseFeedMapping } from "./feed-mapping.ts";
-export { type FeedValue, listValueColumns, tidyCell } from "./feed-value.ts";
+export { type FeedValue, listValueColumns, notSealed, tidyCell } from "./feed-value.ts";
 export { createFileMatcher, findWildcardText, sortNaturally, toComparablePath } from "./file-patterns.ts";
 export { findKindSource } from "./kind-source.ts";
 export { createMemorySpool, findTableFiles, type RowSpool, readExport } from "./read-export.ts";
 export { parseRecordedTime } from "./recorded-time.ts";
 export { type BadRow, badRowCodes, type ExportedRecord } from "./row-parts.ts";
+export { lacksSeal } from "./stated-seal.ts";

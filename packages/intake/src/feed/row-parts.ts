@@ -6,7 +6,14 @@ import { isOwnNameField } from "../table/cells/no-value.ts";
 import type { SplitRow } from "../table/split-rows.ts";
 import { isReason } from "../words/reason.ts";
 import type { FeedTable } from "./feed-mapping.ts";
-import { BadCellError, createValueReader, type FeedValue, listValueColumns, type TableColumns } from "./feed-value.ts";
+import {
+  BadCellError,
+  createValueReader,
+  type FeedValue,
+  listValueColumns,
+  notSealed,
+  type TableColumns,
+} from "./feed-value.ts";
 
 export const badRowCodes = [
   "width",
@@ -93,7 +100,7 @@ export function createPartReader(
   const key = (value: FeedValue | undefined) => createValueReader(value, columns, "key");
   const readId = key(mapping.id ?? mapping.number);
   const readNumber = key(mapping.number);
-  const readState = code(mapping.state);
+  const readState = createValueReader(mapping.state, columns, "standing");
   const readCorrection = code(mapping.correction);
   const readDeleted = code(mapping.deleted);
   const fields = Object.entries(mapping.fields ?? {}).map(([name, value]) => ({
@@ -102,7 +109,8 @@ export function createPartReader(
   }));
   const entries = mapping.entries?.map(({ kind, name }) => ({
     readKind: code(kind),
-    readName: kind === "parcel" || kind === "seal" ? code(name) : text(name),
+    readName: createValueReader(name, columns, kind === "seal" ? "standing" : kind === "parcel" ? "code" : "text"),
+    noEntry: kind === "seal" ? notSealed : "",
   }));
   const holders = mapping.holders?.map(({ name, share }) => ({
     readName: text(name),
@@ -123,9 +131,9 @@ export function createPartReader(
     if (fields.length > 0) part.fields = Object.fromEntries(fields.map(({ name, read }) => [name, read(cells)]));
     for (const { list, readers } of lists) part[list] = readers.flatMap((read) => read(cells) || []);
     if (entries !== undefined)
-      part.entries = entries.flatMap(({ readKind, readName }) => {
+      part.entries = entries.flatMap(({ readKind, readName, noEntry }) => {
         const name = readName(cells);
-        return name === "" ? [] : { kind: readKind(cells), name };
+        return name === "" || name === noEntry ? [] : { kind: readKind(cells), name };
       });
     if (holders !== undefined)
       part.holders = holders.flatMap(({ readName, readShare, isChecked }) => {

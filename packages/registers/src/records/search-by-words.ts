@@ -13,8 +13,9 @@ import { exactRange, indexKeyOf } from "../store/index/index-keys.ts";
 import type { KeyCondition, SegmentFindOptions } from "../store/index/segment-list.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
-import { visibilityWithoutValues } from "./audience/read-visibility.ts";
+import { readVisibility, visibilityWithoutValues } from "./audience/read-visibility.ts";
 import { readShownSteps } from "./audience/sealed-original.ts";
+import { isUnpublished } from "./audience/withdrawals.ts";
 import { createTextMatcher } from "./match-texts.ts";
 import { dayField, kindField } from "./mentions.ts";
 import { decryptMentions, type MentionText } from "./record-history.ts";
@@ -159,7 +160,8 @@ async function matchRecord(
   isKnownMatch: boolean,
 ) {
   const { text, grants, fields, role } = search;
-  if (visibilityWithoutValues(context, search.viewer, record).isNumberOnly)
+  const read = (await isUnpublished(context, record)) ? readVisibility : visibilityWithoutValues;
+  if ((await read(context, search.viewer, record)).isNumberOnly)
     return isSameNumber(record.number, text) ? { record, matchDetails: {} } : undefined;
   const history = await readHistory(context, record, search);
   const mentions = await decryptMentions(context, record, history, grants, new Set([...fields, kindField, dayField]));

@@ -46,7 +46,7 @@ export function DeliveryForm({
   const [hours, setHours] = useState(earlier?.overdueHours ?? defaultOverdueHours);
   const [wantsNewToken, setWantsNewToken] = useState(false);
   // A feed that never chose gets no default, lest a change of one column close an index that the public uses.
-  const [publishes, setPublishes] = useState<FeedSettings["publishes"]>(earlier ? earlier.publishes : "proofs");
+  const [publishes, setPublishes] = useState<FeedSettings["publishes"]>(earlier?.publishes ?? "proofs");
   const { publishable } = target;
   // A second try after a refusal uses the token of the first.
   const newToken = useRef<{ readonly id: string; readonly token?: string }>(undefined);

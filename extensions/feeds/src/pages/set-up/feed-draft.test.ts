@@ -21,8 +21,9 @@ const toChoices = (...values: string[]) => values.map((value) => [value, value] 
 const meanings: Meaning[] = [
   { key: "field kind", label: "Kind", choices: toChoices("deed", "mortgage") },
   { key: "field recorded", label: "Received", isDate: true },
+  { key: "entry seal", label: "", choices: toChoices("yes", "not sealed") },
   { key: "party", label: "", choices: toChoices("grantor", "grantee") },
-  ...["correction", "entry seal", "file", "field price", "field legal-description", "field name"].map((key) => ({
+  ...["correction", "file", "field price", "field legal-description", "field name"].map((key) => ({
     key,
     label: "",
   })),
@@ -255,17 +256,8 @@ test("KIND is a child's name only if no other column is", async () => {
   }
 });
 
-test("a column that says which orders are sealed waits until a person names the mark", async () => {
-  for (const column of ["Sealed", "Case Sealed", "SEALED_YN", "ISSEALED", "DATESEALED", "Sealed from the public"]) {
-    const { draft } = await openSample({ "orders.csv": `Order No,${column}\n1,Y\n2,N` });
-    assert.deepEqual(listUnanswered(draft.tables, meanings), [{ table: 0, meaning: "entry seal" }], column);
-  }
-});
-
-test("a column named Sealed is proposed before a column that only might mark sealed orders", async () => {
-  for (const other of ["Restricted", "Confidential Flag", "Seal Date", "Seal"]) {
-    const { draft } = await openSample({ "orders.csv": `Order No,${other},Sealed\n1,N,Y\n2,N,N` });
-    const seal = draft.tables[0]?.assignments.find(({ meaning }) => meaning === "entry seal");
-    assert.deepEqual(seal?.value, { from: "{Sealed}", codes: {}, otherwise: "" }, other);
-  }
+test("a heading may propose the seal's column, but no text of it is proposed as public", async () => {
+  const { draft } = await openSample({ "orders.csv": "Order No,Confidential,SEALED\n1,N,Y\n2,N,No" });
+  const seal = draft.tables[0]?.assignments.find(({ meaning }) => meaning === "entry seal");
+  assert.deepEqual(seal?.value, { from: "{SEALED}", codes: {} });
 });

@@ -86,7 +86,8 @@ function guessFileLayout(pattern: string, file: SampleFile, draft: FeedDraft): T
     (a, b) => b.table.rows.length - a.table.rows.length,
   );
   const hasHeader = table.header === undefined || (table.header.rows.length > 0 && !table.header.mayBeData);
-  return { file: pattern, hasHeader, ...(file.sheets.length > 1 && { sheet: name }) };
+  const formats = table.sheets && { appliesFormats: true };
+  return { file: pattern, hasHeader, ...formats, ...(file.sheets.length > 1 && { sheet: name }) };
 }
 
 export const listSampleDays = (draft: FeedDraft, night: SampleNight): string[] =>

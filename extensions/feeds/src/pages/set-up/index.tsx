@@ -1,7 +1,7 @@
 /** An administrator sets a feed up from a sample night, or changes it. */
 
 import type { FeedSettings } from "@attestry/core/client";
-import { listDateQuestions, type TableDraft } from "@attestry/intake/feed";
+import { lacksSeal, listDateQuestions, type TableDraft } from "@attestry/intake/feed";
 import { type PageProps, useAction, useDraft, useDraftState, useRemote } from "@attestry/portal/internal/app";
 import { Alert, Button, Field, FileDrop, KeyText, PreviewLabel, ProblemAlert } from "@attestry/portal/internal/parts";
 import { describeUnanswered, PublicationLine, Unanswered } from "@attestry/portal/internal/registers";
@@ -98,13 +98,16 @@ function SetUpForm(props: SetUpFormProps): VNode {
   ];
   const days = useMemo(() => listSampleDays(draft, night), [draft.tables, draft.encoding, night]);
   const dateQuestions = listDateQuestions(draft, days);
+  const mapping = toMapping(draft);
+  const isSealOpen = target.rules !== undefined && lacksSeal(target.rules, mapping);
+  const asksForSeal = !hasMeaning(draft, "entry seal") && (isSealOpen || draft.seal === "none");
   const questions = [
     ...openColumns,
+    ...(isSealOpen ? [words.seal] : []),
     ...(draft.scope === undefined ? [words.scope] : []),
     ...(draft.repeatsFiles === undefined && hasMeaning(draft, "file") ? [words.repeatsFiles] : []),
     ...dateQuestions.map((question) => nameDateQuestion(allWords.mapping, question)),
   ];
-  const mapping = toMapping(draft);
   return (
     <>
       <p class="intro">{earlier === undefined ? words.intro : words.changeIntro}</p>
@@ -163,7 +166,13 @@ function SetUpForm(props: SetUpFormProps): VNode {
       {draft.tables.length > 0 && (
         <>
           <h2>{words.steps.night}</h2>
-          <NightFields words={allWords} draft={draft} dateQuestions={dateQuestions} onChange={setDraft} />
+          <NightFields
+            words={allWords}
+            draft={draft}
+            dateQuestions={dateQuestions}
+            asksForSeal={asksForSeal}
+            onChange={setDraft}
+          />
           <h2>{words.steps.result}</h2>
           {questions.length > 0 && <Unanswered words={allWords.mapping} questions={questions} />}
           {night.tables.length === 0 && <p>{words.noSample}</p>}

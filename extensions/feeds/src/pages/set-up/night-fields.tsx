@@ -10,6 +10,8 @@ interface NightFieldsProps {
   readonly words: FeedWords;
   readonly draft: FeedDraft;
   readonly dateQuestions: readonly DateQuestion[];
+  /** Whether no column says which records are sealed, in a register that can hide them. */
+  readonly asksForSeal: boolean;
   onChange(draft: FeedDraft): void;
 }
 
@@ -17,10 +19,12 @@ export function NightFields({
   words: { setUp: words, summary, mapping },
   draft,
   dateQuestions,
+  asksForSeal,
   onChange,
 }: NightFieldsProps): VNode {
   const { scope = "", encoding = "utf-8", doneFile = "", repeatsFiles, tables } = draft;
   const { doubtfulNames, ...strictDraft } = draft;
+  const { seal, ...unstatedDraft } = draft;
   const update = (change: Partial<FeedDraft>): void => onChange({ ...draft, ...change });
   const askForMark = (): void => {
     const mark = createAssignment({ key: "correction", label: "" });
@@ -40,6 +44,15 @@ export function NightFields({
           <p>{summary.noCorrections}</p>
           <Button label={words.askForMark} onClick={askForMark} />
         </>
+      )}
+      {asksForSeal && (
+        <p>
+          <Checkbox
+            label={words.noSeal}
+            isChecked={seal === "none"}
+            onChange={(isNone) => onChange({ ...unstatedDraft, ...(isNone && { seal: "none" }) })}
+          />
+        </p>
       )}
       <ChoiceField
         id="scope"

@@ -22,13 +22,16 @@ export function isUnanswered({ repeatsFiles, mapping }: FeedSettings): boolean {
 export const hasProblem = (feed: FeedState): boolean =>
   listConditions(feed).some(({ condition }) => problems.some((problem) => problem === condition));
 
-/** Empty for a feed that is stopped, and awaits no export. */
+/** Empty for a feed that is stopped, and awaits no export and no choice. */
 export function listConditions(feed: FeedState): ConditionFacts[] {
   const { settings, proposed, lastNight, overdueSince, openAlarms, openRefusals, unread = [], awaitedRecords } = feed;
   const conditions: ConditionFacts[] = openAlarms > 0 ? [{ condition: "alarm", count: openAlarms }] : [];
   // A notice tells of a feed's last problem, and this one follows from a person's own decision.
   if (awaitedRecords !== undefined) conditions.unshift({ condition: "awaited", count: awaitedRecords });
-  if (settings === undefined) return proposed === undefined ? conditions : [...conditions, { condition: "unapproved" }];
+  // A notice tells of a feed's last problem, which a question must not displace.
+  const questions: ConditionFacts[] = feed.publication?.needsChoice ? [{ condition: "unchosen" }] : [];
+  if (settings === undefined)
+    return [...questions, ...conditions, ...(proposed ? [{ condition: "unapproved" } as const] : [])];
   if (openRefusals !== undefined) conditions.push({ condition: "refused", count: openRefusals });
   if (unread.some(({ isListed }) => !isListed)) conditions.push({ condition: "unread" });
   if (feed.waiting?.code === "failed") conditions.push({ condition: "failed" });
@@ -36,8 +39,6 @@ export function listConditions(feed: FeedState): ConditionFacts[] {
   if (lastNight?.state === "unreadable") conditions.push({ condition: "unreadable" });
   if (feed.rejectedRecords) conditions.push({ condition: "differs", count: feed.rejectedRecords });
   if (conditions.length === 0) conditions.push({ condition: lastNight === undefined ? "untried" : "working" });
-  // A notice tells of a feed's last problem, which a question must not displace.
-  if (isUnanswered(settings)) conditions.unshift({ condition: "unanswered" });
-  if (feed.publication?.needsChoice) conditions.unshift({ condition: "unchosen" });
-  return conditions;
+  if (isUnanswered(settings)) questions.push({ condition: "unanswered" });
+  return [...questions, ...conditions];
 }

@@ -30,17 +30,14 @@ export async function describeRegister(
   if (feed.target !== "register" || !context.ruleBook.registers.includes(feed.name)) return {};
   const { rules } = context.ruleBook.current(feed.name);
   const approved = feed.definitions.findLast((definition) => approvesFeed(rules, definition));
-  const definition = approved ?? feed.definitions.at(-1);
-  const shows = publicationOf(rules);
-  const isUnsettled =
-    definition !== undefined && (definition.publishes === undefined || approved?.publishes === "proofs");
+  const needsChoice = (await context.feedFacts?.needsChoice(rules)) === true;
   const proposed = approved && approved === feed.definitions.at(-1) && (await findRenewal(context, approved));
   // Damage stops the counter too, and must not hide the feed's alarms.
   const counter =
     context.kindOf(feed.name).numbersOnRecording &&
     (await readCounterState(context, store, feed).catch(skipMismatch("closed" as const)));
   return {
-    publication: { shows, needsChoice: shows !== "proofs" && isUnsettled },
+    publication: { shows: publicationOf(rules), needsChoice },
     ...(counter && { counter }),
     ...(proposed && { proposed }),
   };

@@ -21,7 +21,12 @@ const ruleFiles = new Map([
 
 function definitionOf(table: object, folder = "exports") {
   const tables = [{ file: "a.csv", number: "{no}", fields: { kind: "deed" }, ...table }];
-  return parseFeedDefinition("any", { target: "register", folder, mapping: { scope: "full", tables } });
+  return parseFeedDefinition("any", {
+    target: "register",
+    publishes: "records",
+    folder,
+    mapping: { scope: "full", seal: "none", tables },
+  });
 }
 
 for (const [name, text] of ruleFiles)
@@ -96,15 +101,19 @@ test("a mapping cannot fill in what decides who sees an image, or leave out the 
   assert.throws(() => withFeedSteps(text, definitionOf({ entries: [{ kind: "owner", name: "{a}" }] })), /"owner"/);
 });
 
-const publishing = (text: string, publishes: "proofs" | "records"): string =>
-  withFeedSteps(text, { ...definitionOf({}), publishes });
+const publishing = (text: string, publishes?: "proofs" | "records"): string => {
+  const { publishes: _, ...unchosen } = definitionOf({});
+  return withFeedSteps(text, { ...unchosen, ...(publishes && { publishes }) });
+};
 
 for (const [name, text] of ruleFiles)
   test(`the rules ${name} give proofs only until a feed chooses records, and then show what they did`, () => {
     const closed = publishing(text, "proofs");
     assert.equal(publicationOf(parseRules(closed)), "proofs");
     assert.equal(publishing(closed, "proofs"), closed, "saving again needs no approval");
-    assert.equal(withFeedSteps(closed, definitionOf({})), closed);
+    assert.equal(publishing(closed), closed);
+    const unchosen = publicationOf(parseRules(text)) === "nothing" ? "nothing" : "proofs";
+    assert.equal(publicationOf(parseRules(publishing(text))), unchosen);
     assert.deepEqual(parseRules(publishing(closed, "records")).visibility.public, parseRules(text).visibility.public);
   });
 

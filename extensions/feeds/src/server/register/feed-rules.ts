@@ -18,7 +18,7 @@ import {
   stateOfWord,
 } from "@attestry/core/internal/register";
 import { isNameField, parseRules, type Rules } from "@attestry/core/register";
-import { type FeedMapping, type FeedValue, listMappedStates } from "@attestry/intake/feed";
+import { type FeedMapping, type FeedValue, lacksSeal, listMappedStates } from "@attestry/intake/feed";
 import { importStepName } from "@attestry/registers/internal/store";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import { createAdoptionStep } from "./adoption.ts";
@@ -77,6 +77,13 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
   );
   if (unknownState !== undefined)
     throw unfitError(`"${unknownState}" is no state; there are ${rules.states.join(", ")}`);
+  const state = mapping.tables[0]?.state;
+  if (typeof state === "object" && state.otherwise !== undefined)
+    throw unfitError('the status must list each of its codes, and have no "otherwise"');
+  if (lacksSeal(rules, mapping))
+    throw unfitError(
+      'it must say which records are sealed. Add an entry of the kind "seal" whose "codes" list each text as "yes" or "not sealed", without "otherwise", or set "seal" to "none"',
+    );
 }
 
 /** The mapped states, and those that an import or an earlier mapping may have given a record. */

@@ -21,7 +21,12 @@ function loadRegister(name: string, entryKind: string) {
   const tables = [
     { file: "a.csv", number: "{no}", fields: { kind: "deed" }, entries: [{ kind: entryKind, name: "{name}" }] },
   ];
-  const definition = parseFeedDefinition(name, { target: "register", folder: "a", mapping: { scope: "full", tables } });
+  const definition = parseFeedDefinition(name, {
+    target: "register",
+    publishes: "records",
+    folder: "a",
+    mapping: { scope: "full", tables },
+  });
   const rules = parseRules(withFeedSteps(template.rules, definition));
   return { rules: { ...rules, officials: { keeper: [partyOf(notaryKey)] } }, profile: parseProfile(template.profile) };
 }

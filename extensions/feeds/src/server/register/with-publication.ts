@@ -3,6 +3,7 @@ import { AttestryError } from "@attestry/core";
 import {
   canHideRecords,
   confirmsFiles,
+  publicationOf,
   publishableGrantsOf,
   withoutProofsOnly,
   withProofsOnly,
@@ -39,11 +40,12 @@ function withVisibility(text: string, { visibility, steps }: Rules): string {
   return `${JSON.stringify({ ...JSON.parse(text), visibility: { ...visibility, recordParties } }, undefined, 2)}\n`;
 }
 
-/** The rule file with that choice. @throws MALFORMED_REQUEST */
+/** The rule file with that choice. Without a choice, the public sees no record. @throws MALFORMED_REQUEST */
 export function withPublication(text: string, publishes: "proofs" | "records" | undefined): string {
   const rules = parseRules(text);
-  if (publishes === "records" && confirmsFiles(rules)) return withVisibility(text, withoutProofsOnly(rules));
-  if (publishes !== "proofs") return text;
+  if (publishes === "records") return confirmsFiles(rules) ? withVisibility(text, withoutProofsOnly(rules)) : text;
+  if (publishes === undefined && publicationOf(rules) === "nothing") return text;
+
   const [kind] = Object.entries(rules.certificates).find(([, certificate]) => certificate.for === "anybody") ?? [];
   if (kind !== undefined)
     throw new AttestryError(

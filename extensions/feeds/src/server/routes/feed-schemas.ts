@@ -29,7 +29,7 @@ export const settingsSchema = defineResource(
     publishes: Type.Optional(
       Type.Enum(["proofs", "records"], {
         description:
-          "What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, nothing changes",
+          "What the public gets of the register. `proofs` (recommended): whoever has a file can check it, and nothing can be searched or downloaded. `records`: what the register's own rules show. If it is absent, a public register changes to `proofs`",
       }),
     ),
     folder: Type.Optional(

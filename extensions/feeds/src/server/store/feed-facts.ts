@@ -1,7 +1,9 @@
 /** Tells the registers which of their records are under review, which papers their alarms keep, and which kinds a mapping has only guessed. */
-import { type FeedMapping, findKindSource } from "@attestry/intake/feed";
+import { feedStepNameOf, publicationOf } from "@attestry/core/internal/register";
+import { findKindSource, lacksSeal } from "@attestry/intake/feed";
 import { batchCalls } from "@attestry/platform/internal/system";
 import type { FeedFacts } from "@attestry/registers/internal/store";
+import type { FeedDefinition } from "../model/feed-definition.ts";
 import { papersOf } from "../model/stored-papers.ts";
 import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";
@@ -88,7 +90,7 @@ async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFact
 
 export function createFeedFacts(store: FactStore): FeedFacts {
   const alarmsByFeed = new Map<string, { readonly changeCount: number; readonly facts: AlarmFacts }>();
-  const mappingsByGround = new Map<string, FeedMapping>();
+  const definitionsByGround = new Map<string, FeedDefinition>();
 
   // A search asks once for each record that it finds.
   const loadAlarmFacts = batchCalls(async (feeds: readonly string[]) => {
@@ -99,20 +101,28 @@ export function createFeedFacts(store: FactStore): FeedFacts {
     return feeds.map((feed) => alarmsByFeed.get(feed)?.facts as AlarmFacts);
   });
 
-  async function findMapping(ground: string): Promise<FeedMapping | undefined> {
-    const mapping = mappingsByGround.get(ground) ?? (await store.findDefinition(ground.replace(/^feed /, "")))?.mapping;
-    if (mapping !== undefined) mappingsByGround.set(ground, mapping);
-    return mapping;
+  async function findDefinition(ground: string): Promise<FeedDefinition | undefined> {
+    const definition = definitionsByGround.get(ground) ?? (await store.findDefinition(ground.replace(/^feed /, "")));
+    if (definition !== undefined) definitionsByGround.set(ground, definition);
+    return definition;
   }
 
   return {
     hasOpenAlarm: async (register, number) => (await loadAlarmFacts(register)).isUnderReview(number),
     findImageWithheldAt: async (register, number) => (await loadAlarmFacts(register)).findImageWithheldAt(number),
     listAlarmPapers: async (register, number) => (await loadAlarmFacts(register)).listPapers(number),
+    async needsChoice(rules) {
+      const ground = rules.steps[feedStepNameOf("entry")]?.ground;
+      if (ground === undefined) return false;
+
+      const definition = await findDefinition(ground);
+      if (definition === undefined || lacksSeal(rules, definition.mapping)) return true;
+      return definition.publishes !== "records" && publicationOf(rules) !== "proofs";
+    },
     async isKindGuessed(grounds, values) {
-      const written = await findMapping(grounds.written);
+      const written = (await findDefinition(grounds.written))?.mapping;
       if (written !== undefined && findKindSource(written, values) !== "guess") return false;
-      const current = await findMapping(grounds.current);
+      const current = (await findDefinition(grounds.current))?.mapping;
       return current === undefined || findKindSource(current, values) !== "listed-code";
     },
   };

@@ -271,6 +271,8 @@ export const words = {
     scope: "What does each export have?",
     scopes: { full: "Every record", changes: "Only new and changed records" },
     repeatsFiles: "Does each export repeat the files of all its rows?",
+    seal: "What each text in the column of sealed records means, or that no record is sealed",
+    noSeal: "No export ever has a sealed record",
     repeatsFilesAnswers: { true: "Yes, also the old files", false: "No, only new and changed files" },
     encoding: "Accented letters are written in",
     encodings: { "utf-8": "Unicode (UTF-8)", "windows-1252": "Windows (Western)" },

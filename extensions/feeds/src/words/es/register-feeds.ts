@@ -276,6 +276,8 @@ export const words: typeof en = {
     scope: "¿Qué contiene cada exportación?",
     scopes: { full: "Todas las inscripciones", changes: "Solo las nuevas y las cambiadas" },
     repeatsFiles: "¿Cada exportación repite los archivos de todas sus filas?",
+    seal: "Qué significa cada texto de la columna de inscripciones selladas, o que no hay ninguna",
+    noSeal: "Ninguna exportación tiene nunca una inscripción sellada",
     repeatsFilesAnswers: { true: "Sí, también los antiguos", false: "No, solo los nuevos y los cambiados" },
     encoding: "Las letras con acento se escriben en",
     encodings: { "utf-8": "Unicode (UTF-8)", "windows-1252": "Windows (occidental)" },

@@ -13,7 +13,10 @@ const mapping = { scope: "changes", tables: [{ file: "births.csv", number: "{num
 async function writeSettings(office: Office, id: string): Promise<string> {
   const sender = await office.once("feed sender", () => office.must("token add feed-sender --role creator"));
   office.write("feed.token", sender.token);
-  return office.write(`${id}.json`, JSON.stringify({ target: "register", folder: id, sender: sender.id, mapping }));
+  return office.write(
+    `${id}.json`,
+    JSON.stringify({ target: "register", publishes: "records", folder: id, sender: sender.id, mapping }),
+  );
 }
 
 /** Sets the feed up, and writes an export of one record. Returns the arguments that send it. */

@@ -29,7 +29,7 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
   const registrar = createFeedClient({ ...contact, token: await server.tokenFor("alarms", "registrar") });
   await office.addCounterRegister(fedRegister);
   const custodian = createFeedClient({ ...contact, token: await server.tokenFor("cases", "custodian") });
-  await admin.propose(fedRegister, { target: "register", folder: fedRegister, mapping });
+  await admin.propose(fedRegister, { target: "register", publishes: "records", folder: fedRegister, mapping });
 
   async function takeExport(name: string, files: ReturnType<typeof browardExport>) {
     writeExport(join(feedsFolder, fedRegister, name), files);
@@ -65,7 +65,7 @@ export async function prepareFeedWork(office: GrowingOffice): Promise<Work> {
   await office.addCounterRegister(sentRegister);
   const sender = await createAccessClient(contact).addToken({ name: "Exporter", roles: ["creator"] });
   const { token = "" } = sender;
-  await admin.propose(sentRegister, { target: "register", sender: sender.id, mapping });
+  await admin.propose(sentRegister, { target: "register", publishes: "records", sender: sender.id, mapping });
 
   return {
     filling: { "take a night": takeNight },

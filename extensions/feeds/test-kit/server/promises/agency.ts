@@ -64,7 +64,7 @@ export function mappingOf({ kind, scope }: Setup): FeedMapping {
   const files = [`files/{no}.${extension}`];
   const records = { file: "rows*.csv", number: "{no}", correction: "{flag}", deleted: "{deleted}", fields, files };
   const names = { file: "names*.csv", id: "{no}", entries: [{ kind: "grantee", name: "{party}" }] };
-  return { scope, tables: kind === "deeds" ? [records, names] : [records] };
+  return { scope, ...(kind === "orders" && { seal: "none" }), tables: kind === "deeds" ? [records, names] : [records] };
 }
 
 export const pathOfFile = ({ setup }: Agency, number: string): string =>

@@ -27,7 +27,7 @@ const maxSheets = 10;
 
 async function readSheets(bytes: Uint8Array): Promise<SampleSheet[]> {
   const read = async (sheet?: string): Promise<SampleSheet> => {
-    const table = await readBinaryTable(bytes, { wanted: [], ...(sheet && { sheet }) });
+    const table = await readBinaryTable(bytes, { wanted: [], appliesFormats: true, ...(sheet && { sheet }) });
     return { name: table.sheets?.read ?? "", table };
   };
   try {

@@ -13,6 +13,8 @@ export interface Meaning {
   readonly label: string;
   /** What its codes can stand for. For a party, its roles. */
   readonly choices?: readonly (readonly [value: string, label: string])[] | undefined;
+  /** If it decides a record's standing: the only choices that an unlisted code may stand for. */
+  readonly safeChoices?: readonly string[] | undefined;
   readonly isDate?: boolean;
   readonly isRequired?: boolean;
 }
@@ -110,7 +112,7 @@ export function listColumns({ value, detail = "" }: Assignment): string[] {
   return texts.flatMap((text) => parseTemplate(text).parts.map(({ column }) => column));
 }
 
-export const isMark = (meaning: string): boolean => ["correction", "deleted", "entry seal"].includes(meaning);
+export const isMark = (meaning: string): boolean => ["correction", "deleted"].includes(meaning);
 
 /**
  * Creates an assignment whose column is yet to be chosen. For a mark, the texts that mean yes must be chosen too, since

@@ -14,5 +14,5 @@ export const publication = {
   hint: "This applies to the whole register, including existing records. With proofs only, alerts to the public stop. You can change it later, but cannot take back what someone has downloaded.",
   recommended: "(recommended)",
   needsChoice:
-    "An administrator has yet to choose what the public gets, under “Change the settings”. We recommend proofs only.",
+    "The feed’s records stay unpublished until an administrator says, under “Change the settings”, what the public gets and, for court orders, which rows are sealed.",
 };

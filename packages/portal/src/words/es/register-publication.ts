@@ -16,5 +16,5 @@ export const publication: typeof en = {
   hint: "Esto vale para todo el registro, también para las inscripciones que ya tiene. Con solo pruebas, cesan las alertas del público. Puede cambiarlo después, pero no puede recuperar lo que alguien haya descargado.",
   recommended: "(recomendado)",
   needsChoice:
-    "Un administrador aún debe elegir qué obtiene el público, en la configuración. Recomendamos solo pruebas.",
+    "Sus inscripciones no se publican hasta que un administrador indique en la configuración qué obtiene el público y, en las órdenes judiciales, qué filas están selladas.",
 };

@@ -7,7 +7,7 @@ import type { ReadContext } from "../../store/state/register-context.ts";
 import { readNamedValues } from "../field-values.ts";
 import type { HidingFacts } from "./visibility.ts";
 import { decideVisibility, type RecordVisibility, secrecyOf } from "./visibility.ts";
-import { isRemoved, isUnderReview, needsRelease } from "./withdrawals.ts";
+import { isRemoved, isUnderReview, isUnpublished, needsRelease } from "./withdrawals.ts";
 
 /**
  * Facts that are read only on request. `access`: also of a record that is secret or removed. `copy`: for `confirmsScan`.
@@ -38,6 +38,7 @@ export async function readVisibility(
 
   return decideVisibility(rules, viewer, record, {
     ...known,
+    isUnpublished: await isUnpublished(context, record),
     ...(readsAccess && { access: await classifyRecord(context, record) }),
     ...(extraFacts.includes("copy") && { copy: await readValue("copy") }),
     ...(extraFacts.includes("withdrawal") && (await readWithdrawal(context, record))),

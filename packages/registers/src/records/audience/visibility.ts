@@ -20,6 +20,8 @@ import { viewerGrantsOf } from "./viewer-grants.ts";
 export interface HidingFacts {
   /** Whether the record has vanished from the agency's own system, and a person has accepted that. */
   readonly isRemoved: boolean;
+  /** Hides as much as a removal. Where the record could be a sealed one, it hides its existence too. */
+  readonly isUnpublished?: boolean;
   /** The value of the field that the rule file names under `confidentialBy`. */
   readonly confidential?: string | undefined;
   readonly access?: Access | undefined;
@@ -68,7 +70,8 @@ export function decideVisibility(
   record: RecordState,
   facts: HidingFacts,
 ): RecordVisibility {
-  const { isRemoved, access = "entitled", copy, isUnderReview = true, awaitsRelease = true } = facts;
+  const { isUnpublished = false, access = "entitled", copy, isUnderReview = true, awaitsRelease = true } = facts;
+  const isRemoved = facts.isRemoved || isUnpublished;
   const secrecy = secrecyOf(rules, record, facts.confidential);
   const withhold = (grants: Grants): Grants => (isRemoved ? toNumberOnly(grants) : restrictTo(access, grants));
 
@@ -76,7 +79,8 @@ export function decideVisibility(
   const audienceGrants = viewerGrantsOf(rules, viewer, [record]);
   const ownGrants = restrictTo(access, audienceGrants);
   const isOpen = secrecy === "none" && (isRemoved || facts.access !== undefined);
-  const publicGrants = isOpen ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
+  const usualGrants = isOpen ? withhold(rules.visibility.public) : toSecretGrants(rules, secrecy);
+  const publicGrants = isUnpublished && canHideRecords(rules) ? [] : usualGrants;
   const grants = isGranted([...publicGrants, ...ownGrants], "record") ? [...publicGrants, ...ownGrants] : [];
 
   // Staff are those whose role or office shows every field, in this record and in all others.

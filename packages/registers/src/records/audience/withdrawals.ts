@@ -4,7 +4,7 @@
  */
 
 import { AttestryError } from "@attestry/core";
-import { feedStepNameOf, removedState } from "@attestry/core/internal/register";
+import { feedStepNameOf, publicationOf, removedState } from "@attestry/core/internal/register";
 import { hashesIn, type RecordState, type Rules } from "@attestry/core/register";
 import type { HistoryStep } from "../../model/history-step.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
@@ -23,6 +23,14 @@ export function isRemoved(context: ReadContext, { register, state }: RecordState
   return state === removedState && wasEverFed(context, register);
 }
 
+/** Whether a feed has written the record, and the agency has yet to choose to publish it. @throws UNAVAILABLE_MISMATCH */
+export async function isUnpublished(context: ReadContext, { register, number }: RecordState): Promise<boolean> {
+  const { rules } = context.ruleBook.current(register);
+  if (!(entryStepName in rules.steps) || ["nothing", "proofs"].includes(publicationOf(rules))) return false;
+  if ((await context.feedFacts?.needsChoice(rules)) !== true) return false;
+  return (await context.reader.readSteps(register, number)).some(({ origin }) => origin === "feed");
+}
+
 /** Whether the record's own alarm waits for a decision. A removed record stays removed meanwhile. @throws UNAVAILABLE_MISMATCH */
 export async function isUnderReview(context: ReadContext, record: RecordState): Promise<boolean> {
   const { register, number } = record;
@@ -34,13 +42,15 @@ export async function isUnderReview(context: ReadContext, record: RecordState): 
 export const reviewStanding = { isUnderReview: true, incomplete: true } as const;
 
 /**
- * Refuses a copy of a removed record, and gives one of a record under review only to staff.
+ * Refuses a copy of a removed record, and gives one of a record that is unpublished or under review only to staff.
  * @throws POLICY_FORBIDDEN, UNAVAILABLE_MISMATCH
  */
 export async function checkNotWithdrawn(context: ReadContext, record: RecordState, isStaff: boolean): Promise<void> {
   const { number } = record;
   if (isRemoved(context, record))
     throw new AttestryError("POLICY_FORBIDDEN", `The agency has removed ${number}, so it certifies no copy of it.`);
+  if (!isStaff && (await isUnpublished(context, record)))
+    throw new AttestryError("POLICY_FORBIDDEN", `${number} is not published. Ask the agency for a copy.`);
   if (!isStaff && (await isUnderReview(context, record)))
     throw new AttestryError(
       "POLICY_FORBIDDEN",

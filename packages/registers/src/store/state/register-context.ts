@@ -2,7 +2,7 @@
 
 import { AttestryError } from "@attestry/core";
 import { isCorrectionName } from "@attestry/core/internal/register";
-import type { RecordState } from "@attestry/core/register";
+import type { RecordState, Rules } from "@attestry/core/register";
 import { isForOthers, parcelsIn, type RegisterParty, recordsOf, type Step } from "@attestry/core/register";
 import type { EarlierIssuer, NotaryIssuer, RecordedAction } from "@attestry/notary/internal/access";
 import type { PossiblyIncomplete } from "@attestry/notary/internal/map";
@@ -130,6 +130,8 @@ export interface FeedFacts {
   hasOpenAlarm(register: string, number: string): Promise<boolean>;
   /** The size of the log when the office's system last made a change that the record could not take, if it still differs. */
   findImageWithheldAt(register: string, number: string): Promise<number | undefined>;
+  /** Whether the settings that these rules approve leave open what the public gets, or which records are sealed. */
+  needsChoice(rules: Rules): Promise<boolean>;
   /** The papers that were stored for the record's alarms, which it may never have taken. */
   listAlarmPapers(register: string, number: string): Promise<readonly NewClaim["paper"][]>;
   /**

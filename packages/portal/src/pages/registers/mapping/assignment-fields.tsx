@@ -111,10 +111,10 @@ export function AssignmentFields({
         )}
       </div>
       {hasCodes && parts.length > 0 && (
-        <CodeFields words={words} sample={sample} choices={choices} value={value} onChange={setValue} />
+        <CodeFields words={words} sample={sample} meaning={meaning} value={value} onChange={setValue} />
       )}
       {key === "party" && choices && templateOf(detail) !== "" && (
-        <CodeFields words={words} sample={sample} choices={choices} value={detail} onChange={setDetail} />
+        <CodeFields words={words} sample={sample} meaning={meaning} value={detail} onChange={setDetail} />
       )}
       {isMark(key) && <MarkFields words={words} value={value} onChange={setValue} />}
       <p class="feeds__links">

@@ -15,19 +15,22 @@ interface MarkFieldsProps {
 
 interface CodeFieldsProps extends MarkFieldsProps {
   readonly sample: TableSample;
-  readonly choices: NonNullable<Meaning["choices"]>;
+  readonly meaning: Meaning;
 }
 
 /** A column with more codes than this was chosen by mistake. */
 const maxCodes = 300;
 
-export function CodeFields({ words, sample, choices, value, onChange }: CodeFieldsProps): VNode {
+export function CodeFields({ words, sample, meaning, value, onChange }: CodeFieldsProps): VNode {
+  const { choices = [], safeChoices } = meaning;
   const id = useId();
   const [newCode, setNewCode] = useState("");
   const [addedCodes, setAddedCodes] = useState<readonly string[]>([]);
-  const { otherwise, codes = {}, ...source } = typeof value === "string" ? { from: value } : value;
+  const { otherwise: savedOther, codes = {}, ...source } = typeof value === "string" ? { from: value } : value;
+  const otherChoices = choices.filter(([choice]) => safeChoices?.includes(choice) ?? true);
+  const otherwise = safeChoices === undefined ? savedOther : safeChoices.find((choice) => choice === savedOther);
   const sampleCodes = useMemo(() => listCodes(sample, source).slice(0, maxCodes), [sample, source.from]);
-  const allCodes = [...sampleCodes, ...addedCodes, ...Object.keys(codes)];
+  const allCodes = [...sampleCodes, ...(safeChoices ? [""] : []), ...addedCodes, ...Object.keys(codes)];
   const update = (nextCodes: typeof codes, other: string | undefined): void =>
     onChange({ ...source, codes: nextCodes, ...(other !== undefined && { otherwise: other }) });
   function setCode(code: string, choice: string): void {
@@ -45,7 +48,7 @@ export function CodeFields({ words, sample, choices, value, onChange }: CodeFiel
           <ChoiceField
             key={code}
             id={`${id}-${index}`}
-            label={words.codeMeans(code)}
+            label={code === "" ? words.emptyMeans : words.codeMeans(code)}
             options={[["", words.choose], ...choices]}
             value={Object.hasOwn(codes, code) ? (codes[code] ?? "") : ""}
             onChange={(choice) => setCode(code, choice)}
@@ -54,7 +57,7 @@ export function CodeFields({ words, sample, choices, value, onChange }: CodeFiel
         <ChoiceField
           id={`${id}-other`}
           label={words.otherCodes}
-          options={[["", words.refuseRow], ...choices]}
+          options={[["", words.refuseRow], ...otherChoices]}
           value={otherwise ?? ""}
           onChange={(choice) => update(codes, choice || undefined)}
         />

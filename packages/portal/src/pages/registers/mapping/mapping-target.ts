@@ -15,7 +15,7 @@ import {
   withoutProofsOnly,
 } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import type { Meaning } from "@attestry/intake/feed";
+import { type Meaning, notSealed } from "@attestry/intake/feed";
 import { currentLanguage } from "../../../language.ts";
 import { formatIsoDate } from "../../../parts/time.tsx";
 import type { mappingWords } from "../../../words/en/register-mapping.ts";
@@ -31,6 +31,8 @@ export interface MappingTarget {
   readonly hasScans: boolean;
   /** What a register shows the public, unless it gives proofs only. Cases are never public. */
   readonly publishable?: Publication;
+  /** Undefined for cases. */
+  readonly rules?: Rules;
   readonly meanings: readonly Meaning[];
   /** Also for a meaning that is not offered, as in a mapping that was written by hand. */
   labelOf(meaning: string): string;
@@ -82,6 +84,13 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
     (state) => state !== removedState,
   );
   const general = (key: keyof MappingWords["meanings"]): Meaning => ({ key, label: words.meanings[key] });
+  const sealCodes = {
+    choices: [
+      ["yes", words.sealed],
+      [notSealed, words.notSealed],
+    ],
+    safeChoices: ["yes"],
+  } as const;
   const meanings: Meaning[] = [
     ...typedFields.map((field) => ({
       key: `field ${field}`,
@@ -89,11 +98,12 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
       choices: (rules.fields[field]?.type === "choice" ? rules.fields[field].of : undefined)?.map(
         (choice) => [choice, choiceLabel(profile, field, choice, language)] as const,
       ),
+      safeChoices: field === rules.visibility.confidentialBy ? ["existence"] : undefined,
       isDate: rules.fields[field]?.type === "date" || (isCounter && field === "recorded"),
       isRequired: isCounter && (field === "kind" || field === "recorded"),
     })),
     ...(roles.length > 1 ? [{ ...general("party"), choices: roles }] : []),
-    ...roles.map(([kind, label]) => ({ key: `entry ${kind}`, label })),
+    ...roles.map(([kind, label]) => ({ key: `entry ${kind}`, label, ...(kind === "seal" && sealCodes) })),
     ...(rules.held.length > 0 ? [{ ...general("holder"), isRequired: true }, general("parcel")] : []),
     ...(change.includes("link") ? [general("refers")] : []),
     ...(isCounter
@@ -101,6 +111,7 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
       : [
           {
             ...general("state"),
+            safeChoices: [],
             choices: states.map((state) => [state, profileLabelOf(profile, "states", state, language)] as const),
           },
         ]),
@@ -109,7 +120,7 @@ export function createRegisterTarget(words: MappingWords, rules: Rules, profile:
   const title = registerTitleOf({ name: rules.register, title: rules.title });
   return createTarget(
     words,
-    { name: rules.register, kind: "register", title, hasScans: isCounter, publishable, meanings },
+    { name: rules.register, kind: "register", title, hasScans: isCounter, publishable, rules, meanings },
     profile,
   );
 }
