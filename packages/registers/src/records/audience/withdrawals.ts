@@ -25,8 +25,9 @@ export function isRemoved(context: ReadContext, { register, state }: RecordState
 
 /** Whether a feed has written the record, and the agency has yet to choose to publish it. @throws UNAVAILABLE_MISMATCH */
 export async function isUnpublished(context: ReadContext, { register, number }: RecordState): Promise<boolean> {
-  const { rules } = context.ruleBook.current(register);
-  if (!(entryStepName in rules.steps) || ["nothing", "proofs"].includes(publicationOf(rules))) return false;
+  // The logged rules count, since `asFileHolder` opens the current ones.
+  const rules = context.ruleBook.history(register).at(-1)?.rules;
+  if (rules?.steps[entryStepName] === undefined || ["nothing", "proofs"].includes(publicationOf(rules))) return false;
   if ((await context.feedFacts?.needsChoice(rules)) !== true) return false;
   return (await context.reader.readSteps(register, number)).some(({ origin }) => origin === "feed");
 }
