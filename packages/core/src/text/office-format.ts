@@ -1,7 +1,7 @@
 /**
  * Numbers, days and times as an American office writes them, in English or Spanish. Pages, papers and mails all
  * use these functions, so that a receipt reads like the screen. For money, see `register/format-amount.ts`, and
- * for areas `land-area.ts`.
+ * for areas `register/land-area.ts`.
  */
 import { parseLocalTime, zoneNameAt } from "./time-zone.ts";
 

@@ -4,9 +4,9 @@ import type { MistakeCorrection, OldEntry, OldRecord } from "@attestry/core/clie
 import type { ChangeDraft } from "@attestry/core/internal/draft";
 import { isSealed } from "@attestry/core/internal/register";
 import { isNameField, nameFieldOf, partyField, type RecordEntry, type RecordState } from "@attestry/core/register";
-import { parseEndTime } from "../import/table-record.ts";
 import type { MistakenStep } from "../model/corrected-history.ts";
 import { textField } from "../records/mentions.ts";
+import { parseEndTime } from "../records/table-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import { correctStep } from "./correct-step.ts";
 import { correctionError } from "./correction-error.ts";

@@ -19,8 +19,8 @@ export {
   type StepHeader,
 } from "../import/import-step.ts";
 export { registerImportedSteps } from "../import/register-imported-steps.ts";
-export { toTableRecord } from "../import/table-record.ts";
 export { findOrderSlip } from "../kinds/court/order-slips.ts";
+export { toTableRecord } from "../records/table-record.ts";
 export { findExposureWarning } from "../rules/ledger-consent.ts";
 export { listProposals } from "../rules/list-proposals.ts";
 export type { RecoveryRecorder } from "../rules/recovery/office-recovery.ts";

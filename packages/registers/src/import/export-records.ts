@@ -8,9 +8,9 @@ import type { Viewer } from "../model/viewer.ts";
 import { visibilityWithoutValues } from "../records/audience/read-visibility.ts";
 import { grantsAllValues } from "../records/audience/visibility.ts";
 import { decryptNames } from "../records/describe-record.ts";
+import { toTableRecord } from "../records/table-record.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { RecordPage } from "../store/state/register-reader.ts";
-import { toTableRecord } from "./table-record.ts";
 
 const pageSize = 500;
 /** Records that are read and decrypted together, while requests wait. */

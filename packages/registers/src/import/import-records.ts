@@ -14,6 +14,7 @@ import { createEvaluator, type Evaluator } from "../applications/evaluator.ts";
 import { withProtectedNames } from "../counter/protect-record.ts";
 import type { ProtectedNames } from "../counter/protected-names.ts";
 import { decryptNames } from "../records/describe-record.ts";
+import { isSameRecord, toTableRecord } from "../records/table-record.ts";
 import { findRecordCancellation } from "../records/withdrawn-documents.ts";
 import type { Secrets } from "../store/secrets/secrets.ts";
 import { importStepName } from "../store/state/imported-step.ts";
@@ -22,7 +23,6 @@ import { encryptAhead } from "./encrypt-ahead.ts";
 import { createImportStepBuilder, type ImportedStep, type ImportRefusal } from "./import-step.ts";
 import { findImportedState, isImportedInForce } from "./imported-states.ts";
 import { type BeforeCommitHook, registerImportedSteps } from "./register-imported-steps.ts";
-import { isSameRecord, toTableRecord } from "./table-record.ts";
 
 export interface ImportOptions {
   readonly records: readonly OldRecord[];

@@ -20,6 +20,7 @@ import { isBroken } from "../applications/compare-dates.ts";
 import type { Evaluator } from "../applications/evaluator.ts";
 import { findImportedFault, findStorageFault } from "../fields/field-faults.ts";
 import { noteImportFollowers } from "../kinds/recorder/land-followers.ts";
+import { parseEndTime } from "../records/table-record.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import { createApplication, type RegisterApplication } from "../store/state/application-state.ts";
 import type { CheckedSecrets } from "../store/state/checked-secrets.ts";
@@ -27,7 +28,6 @@ import { importStepName } from "../store/state/imported-step.ts";
 import type { ReadContext } from "../store/state/register-context.ts";
 import type { EncryptValue } from "./encrypt-ahead.ts";
 import { findImportStep } from "./imported-states.ts";
-import { parseEndTime } from "./table-record.ts";
 
 /** A record whose step the rules allow. */
 export interface ImportedStep {

@@ -16,10 +16,10 @@ import {
   recordSubject,
   type Step,
 } from "@attestry/core/register";
-import { toTableRecord } from "../../import/table-record.ts";
 import type { HistoryStep } from "../../model/history-step.ts";
 import { replayUntil } from "../../records/audience/records-before-step.ts";
 import { decryptNames } from "../../records/describe-record.ts";
+import { toTableRecord } from "../../records/table-record.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";

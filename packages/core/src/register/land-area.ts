@@ -1,14 +1,9 @@
 /** Reads and writes areas of land, in English or Spanish. An area keeps the figure and the unit in which it was given. */
-import {
-  type AreaUnit,
-  type ParcelArea,
-  splitStatedArea,
-  squareMetersOf,
-  squareMetersPerUnit,
-} from "../register/stated-area.ts";
-import { formatNumber } from "./office-format.ts";
 
-export * from "../register/stated-area.ts";
+import { formatNumber } from "../text/office-format.ts";
+import { type AreaUnit, type ParcelArea, splitStatedArea, squareMetersOf, squareMetersPerUnit } from "./stated-area.ts";
+
+export * from "./stated-area.ts";
 
 /** The mark before the decimals. */
 export type DecimalMark = "." | ",";

@@ -13,7 +13,7 @@ import {
   type RegisterParty,
 } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import type { RecordNames } from "../records/describe-record.ts";
+import type { RecordNames } from "./describe-record.ts";
 
 /** @param record the record's current state */
 export function toTableRecord(record: RecordState, names: RecordNames): OldRecord {
