@@ -54,6 +54,7 @@ const codePairs = (...pairs: (readonly [string, string])[]) =>
 const choices = fc.record({
   isLand: fc.boolean(),
   isWorkbook: fc.boolean(),
+  countsFrom1904: fc.boolean(),
   /** For each content: which of its usual headings it has, or else an arbitrary one. */
   headingChoices: fc.array(fc.nat(3), { minLength: 11, maxLength: 11 }),
   otherHeadings: fc.uniqueArray(anyHeading, { minLength: 11, maxLength: 11 }),
@@ -88,9 +89,9 @@ function areaCell(figure: number, { unit, isUnitInCell }: Choices): { cell: Cell
   return { cell, stated: `${digits.replace(/\B(?=\d{3}$)/, ",")} ${unit.replace("m2", "m²")}` };
 }
 
-function dayCell(year: number, format: string): Cell {
+function dayCell(year: number, { dateFormat: format, countsFrom1904 }: Choices): Cell {
   const shown = { "yyyy-mm-dd": `${year}-03-25`, "m/d/yyyy": `3/25/${year}` }[format] ?? `25-Mar-${year}`;
-  return { shown, stored: { value: Date.UTC(year, 2, 25) / 86_400_000 + 25_569, format } };
+  return { shown, stored: { value: Date.UTC(year, 2, 25) / 86_400_000 + (countsFrom1904 ? 24_107 : 25_569), format } };
 }
 
 function drawRecord(row: Choices["rows"][number], given: Choices, has: (content: Content) => boolean) {
@@ -109,8 +110,8 @@ function drawRecord(row: Choices["rows"][number], given: Choices, has: (content:
     confidential: { shown: given.sealCodes[Number(isSealed)] as string },
     parcel: { shown: `${serial}.10`, stored: { value: serial + 0.1, format: "0.00" } },
     area: area.cell,
-    "last-day": dayCell(year, given.dateFormat),
-    remark: { shown: `box ${serial}` },
+    "last-day": dayCell(year, given),
+    remark: { shown: row === given.rows[0] ? "" : `box ${serial}` },
   };
   const loans = has("entryHolder") ? row.loans : [];
   const lenderOf = (rank: number): string => `${["Alder", "Birch", "Cedar"][rank - 1]} Bank`;
@@ -146,14 +147,18 @@ function drawTable(given: Choices): DrawnTable {
     ...given,
     register: given.isLand ? "land" : "court-orders",
     headings: Object.fromEntries(contents.map((content, index) => [content, headings[index] as string])),
-    file: given.isWorkbook ? workbookOf([sheet]) : new TextEncoder().encode(text),
+    file: given.isWorkbook
+      ? workbookOf([sheet], `date1904="${Number(given.countsFrom1904)}"`)
+      : new TextEncoder().encode(text),
     text: `${given.isWorkbook ? "a workbook" : "CSV"}\n${text}`,
     records: drawn.map(({ truth }) => truth),
   };
 }
 
+// A bias toward small values would give the gate's few tables the same choices.
 /** Call the function for each use, since each table needs numbers that the register does not have yet. */
-export const anyTable: fc.Arbitrary<() => DrawnTable> = choices
+export const anyTable: fc.Arbitrary<() => DrawnTable> = fc
+  .noBias(choices)
   // An empty column says nothing, so a code that is empty needs the other code beside it.
   .map((given) => {
     const [first] = given.rows as [Choices["rows"][number]];

@@ -12,7 +12,6 @@ export { type IndexProblem, readIndex } from "./recorder-index/read-index.ts";
 export { chooseMapping, type MappingChoice } from "./register/choose-mapping.ts";
 export { listPlaceholderChoices, type PlaceholderChoice } from "./register/empty-cells.ts";
 export { type ExportRow, exportColumnsOf, toExportRows } from "./register/export-table.ts";
-export { fieldNameOf } from "./register/field-name.ts";
 export type { GatheredRecord } from "./register/gather-records.ts";
 export { type Mapping, sealMeanings } from "./register/mapping.ts";
 export { parseMapping, toMappingJson } from "./register/mapping-file.ts";

@@ -115,12 +115,15 @@ test("a record says exactly what its row shows, and no column is left out unless
         const field = (name?: string): string => shown.fields?.find((one: Json) => one.name === name)?.value;
         await (table.register === "land" ? checkTitle : checkOrder)(truth, shown, field);
         if (!shown.error)
-          assert.equal(field(table.headings["remark"]), rest === "keep" ? truth.values["remark"] : undefined);
+          assert.equal(
+            field(table.headings["remark"]),
+            rest === "keep" ? truth.values["remark"] || undefined : undefined,
+          );
       }
     } catch (cause) {
       throw new Error(`The table was ${table.text}`, { cause });
     }
   });
   const seed = Number(process.env["ATTESTRY_TEST_SEED"] ?? (isFullDepth() ? Date.now() : 1));
-  await fc.assert(property, { seed, numRuns: runs(100) });
+  await fc.assert(property, { seed, endOnFailure: !isFullDepth(), numRuns: runs(240) });
 });

@@ -15,7 +15,7 @@ export interface MappingChoice {
   readonly isGuessed: boolean;
 }
 
-/** @throws USAGE_FILE for an export to which columns were added */
+/** @throws USAGE_FILE for an export to which columns were added, or a map that may be an export */
 export function chooseMapping(
   table: Table,
   userMapping: Mapping | undefined,
@@ -38,12 +38,15 @@ function findUnchangedExport(table: Table): Mapping | undefined {
   const mapping = findExportMapping(table);
   if (mapping === undefined) return undefined;
 
-  const { outline, geometry, ...otherFields } = mapping.fields ?? {};
-  const exportedColumns = [...mappedColumnsOf(mapping), ...((outline ?? geometry) ? ["geometry"] : [])];
-  const addedColumns = findOtherColumns(table, exportedColumns);
-  if (addedColumns.length === 0) return mapping;
+  // An export that is a map has only the columns with values. Its properties are texts, and its outline is a field.
+  const { fields = {}, amount } = mapping;
+  const hasOutline = "outline" in fields || "geometry" in fields;
+  const addedColumns = findOtherColumns(table, [...mappedColumnsOf(mapping), ...(hasOutline ? ["geometry"] : [])]);
+  if (table.header === undefined && Object.keys(fields).length === 0) {
+    if (amount && addedColumns.length === 0 && !table.numeric?.includes("amount")) throw badFileError(["maybe-export"]);
+    return undefined;
+  }
 
-  const isExport = [outline, geometry, mapping.entryHolder, ...Object.values(otherFields)].some(Boolean);
-  if (isExport) throw badFileError(["changed-export", addedColumns.join(", ")]);
-  return undefined;
+  if (addedColumns.length > 0) throw badFileError(["changed-export", addedColumns.join(", ")]);
+  return mapping;
 }

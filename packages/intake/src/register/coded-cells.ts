@@ -75,13 +75,15 @@ function readOwnSeal(text: string): string | undefined {
   return ["", ...sealMeanings].find((meaning) => isSameName(meaning, text));
 }
 
-/** The priority is a number such as "2", or a day of recording; it is empty if the cell is. */
+/** The priority is a number such as "2", or a day or time of recording; it is empty if the cell is. */
 export function createRankReader(readText: CellReader, { rank, ranks }: Mapping): CellReader | undefined {
   if (rank === undefined || isNone(rank)) return undefined;
   if ("date" in rank) return readText;
 
   return (cells) => {
     const text = readText(cells);
+    if (/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?$/.test(text)) return text;
+
     const position = findMeaning(ranks, text) ?? /^0*([1-9]\d*)(\.0*|st|nd|rd|th)?$/i.exec(text)?.[1];
     if (position !== undefined || text === "") return position ?? "";
 

@@ -40,6 +40,8 @@ export const unansweredPlaceholder = "?";
 
 /** What `states` may say of a text, besides the name of a state. */
 export const inForceMeaning = "in force";
+/** In force, and hidden from the public. */
+export const sealedMeaning = "sealed";
 export const notImportedMeaning = "not imported";
 
 /** What `seals` may say of a text: the record is public, only its number is, or nothing is. */

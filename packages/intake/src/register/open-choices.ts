@@ -4,16 +4,8 @@
  */
 import { includesAllNames } from "../table/column-names.ts";
 import { isSameName, type Table } from "../table/read-table.ts";
-import {
-  type ColumnSource,
-  headerOf,
-  type Mapping,
-  mappedColumnsOf,
-  sourceColumnsOf,
-  unansweredPlaceholder,
-} from "./mapping.ts";
+import { type ColumnSource, headerOf, type Mapping, mappedColumnsOf, unansweredPlaceholder } from "./mapping.ts";
 import { fieldOfPart, listStandingParts, type StandingPart, type StandingTerms, sourceOfPart } from "./standing.ts";
-import { columnCellsOf } from "./well-known-columns.ts";
 
 export interface OpenChoices {
   /** The columns that have values, and that the mapping does not name. */
@@ -42,8 +34,7 @@ export function findOpenChoices(
 
   const hasForeignColumn = findOtherColumns(table, listUnderstoodColumns(mapping, terms)).length > 0;
   const mayHold = (part: StandingPart): boolean => {
-    // A status such as "Sealed" says two things at once, and an assessor's record number is often the parcel's.
-    if (part === "seal" && hasForeignStatus(table, mapping, terms)) return true;
+    // An assessor's record number is often the parcel's.
     if (part === "parcel" && mapping.area !== undefined && !isSameName(headerOf(mapping.number), "number")) return true;
     return hasForeignColumn;
   };
@@ -63,11 +54,6 @@ const isUnanswered = (source: ColumnSource | undefined): boolean =>
 function listUnderstoodColumns(mapping: Mapping, { fields }: StandingTerms): string[] {
   const ownFields = Object.entries(mapping.fields ?? {}).filter(([name]) => [...fields, "outline"].includes(name));
   return mappedColumnsOf({ ...mapping, keep: [], ignore: [], fields: Object.fromEntries(ownFields) });
-}
-
-function hasForeignStatus(table: Table, { state }: Mapping, { states }: StandingTerms): boolean {
-  const texts = new Set(sourceColumnsOf(state).flatMap((column) => columnCellsOf(table, column)));
-  return !includesAllNames(states, [...texts]);
 }
 
 /** The mapping with "?" for exactly the open parts, for a person to edit. */

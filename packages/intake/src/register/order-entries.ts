@@ -4,7 +4,7 @@ import { isDay } from "@attestry/core/register";
 import { UnreadableRowError } from "./mapping-question.ts";
 
 export interface RankedEntry extends OldEntry {
-  /** A number or a day, if the table has a column of priorities. It is empty if the entry needs one and has none. */
+  /** A number, a day or a time, if the table has a column of priorities. It is empty if its cell is. */
   readonly rank?: string;
 }
 
@@ -18,7 +18,7 @@ export function orderEntries(entries: readonly RankedEntry[]): OldEntry[] {
   const ranks = rankedEntries.map(({ rank }) => rank as string);
   const isClear = (rank: string, index: number): boolean => {
     if (rank === "") return ranks.length === 1;
-    return isDay(rank) ? rank !== ranks[index - 1] : rank === String(index + 1);
+    return isDay(rank.slice(0, 10)) ? rank !== ranks[index - 1] : rank === String(index + 1);
   };
   if (!ranks.every(isClear)) throw new UnreadableRowError(["unclear-ranks", ranks.map((one) => one || "?").join(", ")]);
 

@@ -16,12 +16,14 @@ import { createDittoCheck } from "./ditto.ts";
 import { ignorePlaceholders } from "./empty-cells.ts";
 import { createEndedCheck } from "./ended-rows.ts";
 import { createFieldsReader } from "./field-columns.ts";
+import { createFormatCheck } from "./format-check.ts";
 import { createHoldersReader } from "./holder-columns.ts";
 import {
   type CellReader,
   createColumnQuestion,
   type Mapping,
   type ReaderFactory,
+  sealedMeaning,
   sourceColumnsOf,
   unansweredPlaceholder,
 } from "./mapping.ts";
@@ -32,7 +34,6 @@ import { findMisplacedRows, type MisplacedRow } from "./misplaced-rows.ts";
 import type { RankedEntry } from "./order-entries.ts";
 import { createParcelReader } from "./parcel-reader.ts";
 import type { DecimalMark } from "./parse-number.ts";
-import { positionsOf } from "./row-cells.ts";
 import type { StandingTerms } from "./standing.ts";
 
 /** A row that cannot be imported. */
@@ -143,13 +144,17 @@ export function createRowReader(
       const totalsField = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
       if (totalsField !== undefined && !mapping.isOwn) throw new UnreadableRowError(["totals", totalsField[1]]);
       const { careOf, ...holderInfo } = readHolders(cells);
+      const state = readState(cells);
+      const isSealed = state === sealedMeaning && sealField !== undefined;
+      if (isSealed) values.push([sealField, "existence"]);
+
       const parcel = parcelReader.read(cells);
       // An area belongs to a parcel. Without a parcel's number, which is never made up, the area is kept as text.
       const looseArea = parcel?.number === "" ? formatParcelArea(parcel, "en") : undefined;
       return {
         row,
         number: recordNumber,
-        state: readState(cells),
+        state: isSealed ? "" : state,
         ...holderInfo,
         hasShare: mapping.share !== undefined,
         parcel: parcel?.number ? parcel : undefined,
@@ -165,15 +170,6 @@ export function createRowReader(
     addPrefix(misplacedRows.get(row)?.number ?? rawNumbers[index] ?? ""),
   );
   return { read, recordNumbers, notes: parcelReader.notes };
-}
-
-/** A record's or a parcel's number must be the one that the workbook shows. */
-function createFormatCheck(table: Table, { number, parcel }: Mapping): (row: Row) => Reason | undefined {
-  const identifierPositions = positionsOf(table, number, parcel);
-  return ({ row }) => {
-    const position = table.unformatted?.get(row)?.find((one) => identifierPositions.includes(one));
-    return position === undefined ? undefined : ["unformatted", table.columns[position]];
-  };
 }
 
 function createEntryReader(
@@ -209,10 +205,10 @@ function createEntryReader(
     if (entryKind === "" || (isEmpty && mapping.entry !== undefined && "text" in mapping.entry)) return undefined;
     if (amountText !== "" && scaledColumn !== undefined) throw new UnreadableRowError(["scaled", scaledColumn]);
     const filledDetails = Object.entries(details).filter(([, value]) => value !== "");
-    const rank = readRank?.(cells);
+    const rank = rankedKinds.includes(entryKind) ? readRank?.(cells) : undefined;
     return {
       kind: entryKind,
-      ...(rank !== undefined && (rank !== "" || rankedKinds.includes(entryKind)) && { rank }),
+      ...(rank !== undefined && { rank }),
       ...Object.fromEntries(filledDetails),
       ...(amountText !== "" && parseAmount(amountText, readCurrency(cells), mapping)),
     };

@@ -57,8 +57,26 @@ test("a guess from a heading needs a person's look, and the register's own headi
   }
 });
 
-test("a status of the office's own may also be the seal", () => {
-  assert.deepEqual(choose("number,state\n1,in force\n2,Sealed", orders).open.parts, ["seal"]);
+test("a status can mean that an order is sealed, whatever the seal's column says", async () => {
+  const mapping = { number: "No", state: "S", fields: { confidential: "confidential" } };
+  const text = "No,S,confidential\n1,Impounded,no";
+  assert.match(withAnswers((await plan(text, { ...orders, mapping })).refused[0]), /"Impounded":"sealed"/);
+
+  const { records } = await plan(text, { ...orders, mapping: { ...mapping, states: { Impounded: "sealed" } } });
+  assert.deepEqual(records, [{ number: "1", holders: [], fields: { confidential: "existence" } }]);
+});
+
+test("a map with the register's own columns is not taken for an export, whose amounts are cents", async () => {
+  const mapWith = (amount: unknown, geometry: unknown) => {
+    const title = { number: "1", state: "open", holder: "Al", share: "1/1" };
+    const properties = { ...title, entry: "mortgage", "entry holder": "Kent Bank", amount, currency: "USD" };
+    return JSON.stringify({ type: "FeatureCollection", features: [{ type: "Feature", properties, geometry }] });
+  };
+  const square = JSON.parse('{"type":"Polygon","coordinates":[[[7,46],[7.1,46],[7.1,46.1],[7,46]]]}');
+
+  for (const map of [mapWith(250_000, null), mapWith(250_000, square), mapWith("250000", square)])
+    assert.equal((await plan(map, land)).records[0]?.entries?.[0]?.amount, 25_000_000, map);
+  await assert.rejects(plan(mapWith("250000", null), land), /may be an export/);
 });
 
 test("an export with an added column is refused, since its amounts are cents", () => {
@@ -99,12 +117,18 @@ test("entries get the priorities that their cells show, or their title is refuse
   assert.equal(await lendersOf(["2nd", "3", "01"]), "CAB");
   assert.equal(await lendersOf(["10", "9", "8", "7", "6", "5", "4", "3", "2", "1"]), "JIHGFEDCBA");
   assert.equal(await lendersOf(["03/25/2020", "12/01/2019"]), "BA");
+  assert.equal(await lendersOf(["2020-03-04 10:15", "2020-03-04 09:40"]), "BA");
   assert.equal(await lendersOf(["Junior", "Senior"], { ranks: { senior: "1", junior: "2" } }), "BA");
   assert.equal(await lendersOf(["2", "1"], { rank: { text: "" } }), "AB");
   assert.equal(await lendersOf([""]), "A");
   assert.match(await lendersOf(["Junior", "1"]), /which priority "Junior" means/);
   for (const cells of [["1", "1"], ["2"], ["1", "3"], ["1", ""], ["2020-03-25", "2020-03-25"]])
     assert.match(await lendersOf(cells), /have the priorities/, String(cells));
+});
+
+test("an easement takes no priority from a mortgage", async () => {
+  const text = "number,holder,share,entry,entry holder,rank\n1,Al,1,easement,Kent Water,1\n1,Al,1,mortgage,Kent Bank,2";
+  assert.match(withAnswers((await plan(text, land)).refused[0]), /have the priorities 2\./);
 });
 
 test("a table with only the register's own columns raises no question", async () => {
@@ -174,8 +198,10 @@ test("a number whose format hides its digits refuses its row, in the record's or
     ["number", "holder", "share", "parcel", "Memo"],
     [shortened, "Al", 1, "P1", "a"],
     ["2", "Bo", 1, shortened, "b"],
-    ["3", "Cy", 1, "P3", shortened],
+    ["3", "Cy", 1, { value: 12.099999999999999, format: "0.00" }, shortened],
+    [{ value: 7001.1, format: "0" }, "Di", 1, "P4", "c"],
+    ["5", "Ed", 1, { value: 12.15, format: "0.0" }, "d"],
   ];
   const { records, refused } = await plan(workbookOf([{ rows }]), land);
-  assert.deepEqual([records.map(({ number }) => number), refused.map(({ row }) => row)], [["3"], [2, 3]]);
+  assert.deepEqual([records.map(({ number }) => number), refused.map(({ row }) => row)], [["3"], [2, 3, 5, 6]]);
 });

@@ -1,7 +1,7 @@
 /** What decides a record's standing in a register, and where a mapping says which column has each of those things. */
 import { expiredState, otherImportedStates, type Profile } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import { type ColumnSource, inForceMeaning, type Mapping, notImportedMeaning } from "./mapping.ts";
+import { type ColumnSource, inForceMeaning, type Mapping, notImportedMeaning, sealedMeaning } from "./mapping.ts";
 
 /** What a register calls the things that decide a record's standing. */
 export interface StandingTerms {
@@ -24,7 +24,12 @@ export function standingTermsOf(rules: Rules, ruleFields: readonly string[], pro
   const landFields = rules.held.length > 0 ? ["address", "place"] : [];
   return {
     states: [...rules.states, ...otherStates],
-    meanings: [inForceMeaning, ...otherStates, notImportedMeaning],
+    meanings: [
+      inForceMeaning,
+      ...(rules.visibility.confidentialBy ? [sealedMeaning] : []),
+      ...otherStates,
+      notImportedMeaning,
+    ],
     endField: rules.expires,
     confidentialField: rules.visibility.confidentialBy,
     rankedKinds: Object.keys(rules.entries).filter((kind) => rules.entries[kind]?.ranked),

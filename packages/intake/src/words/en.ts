@@ -44,7 +44,7 @@ export const reasonMessages = {
   "unknown-seal": 'it is not known whether "{0}" means that it is sealed',
   "unknown-rank": 'it is not known which priority "{0}" means',
   "unclear-ranks":
-    "its entries have the priorities {0}. Number them from 1, without a gap or a tie, and add any entry that is missing",
+    "its mortgages and liens have the priorities {0}. Number them from 1, without a gap or a tie, and add any that is missing",
   "not-imported": 'records with the status "{0}" are not imported, as you chose',
   "long-field": "its {0} is longer than {1} characters",
   "name-part-kept":
@@ -102,7 +102,7 @@ export const reasonMessages = {
   "with-broken": "row {0} belongs to the same record and cannot be imported",
   "same-number": "{0} rows have the number {1}",
   "no-shares": "{0} rows have the number {1}, and no column is mapped to their shares",
-  differs: '{0} is "{1}" in row {2}, and "{3}" in row {4}; correct one, or leave the column out of the mapping',
+  differs: '{0} is "{1}" in row {2}, and "{3}" in row {4}; correct one, or ignore the column',
   its: "its {0}",
   "its-state": "its state",
   "same-entry":
@@ -125,6 +125,8 @@ export const reasonMessages = {
   "open-choices": "Nothing is imported until each column is mapped, kept or ignored, and each choice is made.",
   "changed-export":
     'The table is an export of a register, with added columns: {0}. Remove them, or write "field: " before each heading to keep the column as text.',
+  "maybe-export":
+    "The map may be an export of a register, whose amounts are cents. If it is, export the register as CSV instead. Otherwise, save the map as CSV.",
   "two-columns": 'The table has two columns "{0}". Rename one.',
   "no-column": 'The table has no column "{0}". It has {1}.{2}',
   "maybe-no-header": " If the table has no header, set --header-rows to none.",

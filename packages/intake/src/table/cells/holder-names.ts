@@ -152,7 +152,7 @@ function mayBeSeveralHolders(name: string): boolean {
 /** "Ash LLC Birch Realty, LLC", but not "Ash Co Ltd" or "Ash Inc of Kent". */
 const twoCompaniesPattern = /\S[ ,]+(llc|inc|ltd|trust)\.? (?!(of|d\/?b\/?a|t\/a)\b)\S.*[ ,](llc|inc|ltd)\.?$/iu;
 
-export function isPerson(text: string): boolean {
+function isPerson(text: string): boolean {
   return /^[\p{L}\p{M}\s.,'’ʻ-]+$/u.test(text) && !organisationPattern.test(text) && !capacityPattern.test(text);
 }
 
@@ -171,7 +171,7 @@ function areTwoHolders(first: string, second: string, isLinked: boolean): boolea
   return isLinked;
 }
 
-export function wordsOfName(name: string): string[] {
+function wordsOfName(name: string): string[] {
   return name.toLowerCase().match(/[\p{L}\p{M}\p{N}]+/gu) ?? [];
 }
 

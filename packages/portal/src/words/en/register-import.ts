@@ -20,6 +20,7 @@ const areaUnits = {
 
 const states: Readonly<Record<string, string>> = {
   "in force": "In force",
+  sealed: "In force, and sealed from the public",
   "not imported": "Not in force: do not import",
   stayed: "Stayed",
   vacated: "Vacated",

@@ -46,7 +46,7 @@ export const reasons: ReasonMessages = {
   "unknown-seal": "no se sabe si “{0}” significa que está sellada",
   "unknown-rank": "no se sabe qué rango significa “{0}”",
   "unclear-ranks":
-    "sus anotaciones tienen los rangos {0}. Numérelas desde 1, sin saltos ni empates, y agregue las que falten",
+    "sus hipotecas y gravámenes tienen los rangos {0}. Numérelos desde 1, sin saltos ni empates, y agregue los que falten",
   "not-imported": "las inscripciones con el estado “{0}” no se importan, como usted eligió",
   "long-field": "{0} tiene más de {1} caracteres",
   "name-part-kept":
@@ -100,7 +100,7 @@ export const reasons: ReasonMessages = {
   "with-broken": "la fila {0} pertenece a la misma inscripción y no se puede importar",
   "same-number": "{0} filas tienen el número {1}",
   "no-shares": "{0} filas tienen el número {1}, y ninguna columna está asignada a sus participaciones",
-  differs: "{0} es “{1}” en la fila {2} y “{3}” en la fila {4}; corrija una, o deje la columna sin asignar",
+  differs: "{0} es “{1}” en la fila {2} y “{3}” en la fila {4}; corrija una, o ignore la columna",
   its: "el valor de {0}",
   "its-state": "su estado",
   "same-entry":
@@ -120,6 +120,8 @@ export const reasons: ReasonMessages = {
   "open-choices": "No se importa nada hasta que cada columna se asigne, conserve o ignore, y se elija cada opción.",
   "changed-export":
     "La tabla es la exportación de un registro, con columnas agregadas: {0}. Quítelas, o escriba “field: ” antes de cada encabezado para conservar la columna como texto.",
+  "maybe-export":
+    "El mapa puede ser la exportación de un registro, con montos en centavos. Si lo es, exporte el registro como CSV. Si no, guarde el mapa como CSV.",
   "two-columns": "La tabla tiene dos columnas “{0}”. Cambie el nombre de una.",
   "no-column": "La tabla no tiene la columna “{0}”. Tiene {1}.{2}",
   "maybe-no-header": " Si la tabla no tiene encabezado, escriba none en --header-rows.",

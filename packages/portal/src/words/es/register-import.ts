@@ -20,6 +20,7 @@ const areaUnits = {
 
 const states: Readonly<Record<string, string>> = {
   "in force": "Vigente",
+  sealed: "Vigente, y sellada para el público",
   "not imported": "No vigente: no importar",
   stayed: "Suspendida",
   vacated: "Anulada",
