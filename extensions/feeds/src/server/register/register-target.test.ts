@@ -36,7 +36,7 @@ function setUp({ roles = ["registrar"], grants = ["all"], steps = ["feed-entry"]
     expunger: { eraseIfExpunged: async (...erasure) => void erasures.push(erasure) },
     keeper: {
       context: {
-        ruleBook: { registers: [register], current: () => ({ rules }) },
+        ruleBook: { registers: [register], current: () => ({ rules }), history: () => [] },
         kindOf: () => registerKinds[rules.kind],
         reader: {
           readRecords: async () => records,
@@ -121,7 +121,7 @@ testCases(
   async (given: { backlogKind?: Parameters<FeedTarget["add"]>[1]; isFollowed?: boolean; files?: object }) => {
     let isInBacklog = false;
     const context: Stub<Registers["keeper"]["context"]> = {
-      ruleBook: { current: () => ({ rules: template }) },
+      ruleBook: { current: () => ({ rules: template }), history: () => [] },
       followedNames: { findTargets: async () => (given.isFollowed ? ["a follower"] : []) },
       loadSecrets: async () => ({}),
       searchIndex: {
