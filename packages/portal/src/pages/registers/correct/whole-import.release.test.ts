@@ -60,7 +60,11 @@ test("a whole import is canceled or corrected", async (t) => {
     await admin.importRecords("land", { source: "b".repeat(64), records: [titleOf("14")] });
     const { steps } = await admin.record("land", "13");
     const parcels = [{ number: "P13", area: 400 }];
-    await admin.correctMistake("land", "13", { application: steps[0]?.application ?? 0, reason: "No area.", parcels });
+    const single = await admin.correctMistake("land", "13", {
+      application: steps[0]?.application ?? 0,
+      reason: "No area.",
+      parcels,
+    });
 
     await desk.open(undefined, "/registers/land/records/11");
     await page.locator(".history__step").getByRole("link", { name: "Correct a mistake" }).click();
@@ -75,11 +79,15 @@ test("a whole import is canceled or corrected", async (t) => {
     await sees(page, /Record 13: Another correction of this record is pending/);
     await look(page, "cancel-import-filed");
 
-    await approveSet([officer, senior], [/11.*Recorded in error/s, /12.*Recorded in error/s], "cancel-import-approval");
+    // Only a set with every title takes effect at once.
+    await admin.refuse("land", single.application, "The whole import is canceled.");
+    await admin.cancelImport("land", "11", { reason: "Another county's table." });
+    const lines = [/11.*Recorded in error/s, /12.*Recorded in error/s, /13.*Recorded in error/s];
+    await approveSet([officer, senior], lines, "cancel-import-approval");
     const records = await Promise.all(["11", "12", "13", "14"].map((number) => admin.record("land", number)));
     assert.deepEqual(
       records.map((record) => isCanceledRecord(record.steps)),
-      [true, true, false, false],
+      [true, true, true, false],
     );
   });
 
