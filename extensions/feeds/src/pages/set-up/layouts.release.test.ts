@@ -19,7 +19,10 @@ const answerNoStatus = (page: Page) => page.getByRole("button", { name: "None: t
 
 test("offices' layouts in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
-  const server = await startPortal(t, { registers: ["instruments", "births"], feedsFolder: temporaryFolder(t) });
+  const server = await startPortal(t, {
+    registers: ["instruments", "births", "court-orders"],
+    feedsFolder: temporaryFolder(t),
+  });
   const admin = await sessionOf(server, "Ana Lee", "administrator");
   async function openSetUp(register: string) {
     const page = (await openPage(t, `${server.url}/staff/feeds`, admin)) ?? assert.fail();
@@ -40,6 +43,25 @@ test("offices' layouts in the browser", async (t) => {
     await pattern.selectOption("MMDDYYYY");
     await page.getByLabel(words.firstYear).waitFor({ state: "detached" });
     await look(page, "feed-set-up-zip");
+  });
+
+  await t.test("a feed of orders asks for its seal, and saves what each text means", async () => {
+    const { page, sample } = await openSetUp("Court orders");
+    await sample.setInputFiles([testFile("orders.csv", Buffer.from("Order No,Public Access\n1,Y\n2,N"))]);
+    await page.getByLabel("No export ever has a sealed record").waitFor();
+    await page.getByText("or that no record is sealed").waitFor();
+    await page.getByLabel(words.whatElse).selectOption("entry seal");
+    await page.getByRole("button", { name: words.add, exact: true }).click();
+    const seal = page.getByRole("group", { name: "Sealed from the public" });
+    await seal.getByLabel(words.column, { exact: true }).selectOption("Public Access");
+    await seal.getByLabel(words.codeMeans("Y")).selectOption("not sealed");
+    await seal.getByLabel(words.codeMeans("N")).selectOption("yes");
+    await page.getByLabel("What does each export have?").selectOption("full");
+    await look(page, "feed-set-up-seal");
+    await page.getByRole("button", { name: "Save" }).click();
+    await page.getByRole("link", { name: "See the nights and alarms" }).waitFor();
+    const { feeds } = await createFeedClient({ url: server.url, token: server.token }).list();
+    assert.match(JSON.stringify(feeds), /"codes":\{"Y":"not sealed","N":"yes"\}\}/);
   });
 
   const positions = "Year 1 4\nNo 7 6\nFirst name 1001 50\nMiddle name 1051 50\nLast name 1101 50";
