@@ -198,7 +198,7 @@ test("a number whose format hides its digits refuses its row, in the record's or
     ["number", "holder", "share", "parcel", "Memo"],
     [shortened, "Al", 1, "P1", "a"],
     ["2", "Bo", 1, shortened, "b"],
-    ["3", "Cy", 1, { value: 12.099999999999999, format: "0.00" }, shortened],
+    ["3", "Cy", 1, { value: 12.2 - 0.1, format: "0.00" }, shortened],
     [{ value: 7001.1, format: "0" }, "Di", 1, "P4", "c"],
     ["5", "Ed", 1, { value: 12.15, format: "0.0" }, "d"],
   ];

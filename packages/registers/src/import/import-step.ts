@@ -19,7 +19,6 @@ import {
 import { isBroken } from "../applications/compare-dates.ts";
 import type { Evaluator } from "../applications/evaluator.ts";
 import { findImportedFault, findStorageFault } from "../fields/field-faults.ts";
-import { noteImportFollowers } from "../kinds/recorder/land-followers.ts";
 import { parseEndTime } from "../records/table-record.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import { createApplication, type RegisterApplication } from "../store/state/application-state.ts";
@@ -109,7 +108,7 @@ export function createImportStepBuilder(
         if (!encryptedNamesByKey.has(key)) encryptedNamesByKey.set(key, await secrets.encryptPartyName(key, name));
         encryptedValues.push(encryptedNamesByKey.get(key) as EncryptedSecret);
       }
-      const notes = await noteImportFollowers(context, rules, record);
+      const notes = (await context.kindOf(register).noteImport?.(context, rules, record)) ?? [];
       lastApplicationNumber += 1;
       return {
         stepBytes: bytes,

@@ -6,8 +6,10 @@ import type {
   FoundRecord,
   LaterInstrument,
   MistakeCorrection,
+  OldRecord,
   PaperStep,
   ParcelIndex,
+  ParcelInstrument,
   RecordStanding,
   RegisterRecord,
 } from "@attestry/core/client";
@@ -28,6 +30,19 @@ export interface RegisterKind<Context> {
   readPaperMarks(context: Context, record: RecordState): Promise<Pick<StandingMarks, "isInstrument" | "isLand">>;
   /** The reasons to refuse a step that a rule file cannot express. @param values the step's, unless they are stored */
   findRefusals(context: Context, rules: Rules, step: Step, values?: ReadonlyMap<Hash, string>): Promise<Refusal[]>;
+  /** Undefined if records have no holders. */
+  readonly describeTaking?: (
+    context: Context,
+    register: string,
+    application: number,
+  ) => Promise<PendingTaking | undefined>;
+
+  // Alerts
+
+  /** What an imported record's step must note, so that the followers of other records hear of it. */
+  readonly noteImport?: (context: Context, rules: Rules, record: OldRecord) => Promise<FollowersNote[]>;
+  /** The struck or canceled documents that referred to this one, as far as the public may know of them. */
+  readonly listVoided?: (context: Context, register: string, instrument: ParcelInstrument) => Promise<ListedDocument[]>;
 
   // Corrections
 
@@ -97,6 +112,20 @@ export type Standing = Omit<RecordStanding, "record">;
 
 /** The SHA-256 of an instrument's scan; undefined if it has none, or if that was erased. */
 export type ReadScanHash = (record: RecordState) => Promise<Hash | undefined>;
+
+/** The subscriptions in a land register that may follow an instrument's land (`kinds/recorder/land-followers.ts`). */
+export interface FollowersNote {
+  readonly kind: "land-followers";
+  readonly register: string;
+  readonly followers: readonly string[];
+  readonly time: number;
+}
+
+export interface PendingTaking {
+  readonly objectUntil: string | undefined;
+}
+
+export type ListedDocument = Pick<ParcelInstrument, "number" | "kindLabel"> & { readonly register: string };
 
 export interface Refusal {
   readonly name: string;

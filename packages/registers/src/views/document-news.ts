@@ -1,18 +1,16 @@
 /** The recorder's documents as news of the land that they affect. The news tells only what the public may see. */
 
-import type { ParcelInstrument, RegisterNews } from "@attestry/core/client";
+import type { RegisterNews } from "@attestry/core/client";
 import { feeCorrectionStepName } from "@attestry/core/internal/register";
 import { isGranted, type RecordState } from "@attestry/core/register";
-import { findLaterInstruments, kindLabelOf } from "../kinds/recorder/later-instruments.ts";
+import type { ListedDocument } from "../model/register-kind.ts";
 import type { Shown } from "../model/viewer.ts";
 import { anonymousViewer } from "../records/audience/viewer.ts";
 import type { NewsItem } from "../store/register-store.ts";
-import { type ReadContext, requireRecord } from "../store/state/register-context.ts";
+import type { ReadContext } from "../store/state/register-context.ts";
 import type { NewsFilter } from "../store/tables/news-queries.ts";
 import { readPublicPlace } from "./news-view.ts";
 import { createRegisterView } from "./register-view.ts";
-
-type ListedDocument = Pick<ParcelInstrument, "number" | "kindLabel"> & { readonly register: string };
 
 /** These steps change nothing about the land. An alert would also draw attention to what was shielded. */
 const silentSteps: readonly string[] = ["shield", feeCorrectionStepName];
@@ -26,28 +24,11 @@ async function listDocuments(context: ReadContext, title: RecordState): Promise<
   const documents = new Map<string, ListedDocument>();
   for (const { register, instruments } of parcelIndexes)
     for (const instrument of instruments) {
-      const voided = await listVoided(context, register, instrument);
+      const voided = (await context.kindOf(register).listVoided?.(context, register, instrument)) ?? [];
       for (const document of [instrument, ...(instrument.laterInstruments ?? []), ...voided])
         documents.set(`${register}/${document.number}`, { ...document, register });
     }
   return [...documents.values()];
-}
-
-/** The page no longer lists a canceled or struck release, but its mortgage burdens the land again. */
-async function listVoided(
-  context: ReadContext,
-  register: string,
-  { number, laterInstruments = [] }: ParcelInstrument,
-): Promise<ListedDocument[]> {
-  const view = createRegisterView(context, register, anonymousViewer);
-  const record = await requireRecord(context, register, number);
-  const { voided } = await findLaterInstruments(context, view, record, (await view.visibilityOf(record)).grants);
-
-  const listedNumbers = [number, ...laterInstruments.map((later) => later.number)];
-  const profile = await context.profiles.readParsed(register);
-  return voided
-    .filter(({ refers }) => refers.some((referred) => listedNumbers.includes(referred)))
-    .map(({ number, kind }) => ({ register, number, ...(kind && { kindLabel: kindLabelOf(profile, kind) }) }));
 }
 
 async function describeEvent(

@@ -3,6 +3,7 @@
 import type { ChangedInstrument } from "@attestry/core/client";
 import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { isGranted, type RecordState } from "@attestry/core/register";
+import { describeTaking } from "../../applications/pending-taking.ts";
 import type { RecordReading, RegisterKind, Standing } from "../../model/register-kind.ts";
 import { listDigestOf } from "../../records/extracts/list-digest.ts";
 import { readPaper } from "../../store/state/hidden-papers.ts";
@@ -18,6 +19,7 @@ export const generalKind: RegisterKind<ReadContext> = {
     return parcels.length === 0 && (await isLandRegister(context, register)) ? { isLand: true } : {};
   },
   findRefusals: async () => [],
+  describeTaking,
 
   fileType: "document",
   describeDocument: async (context, lookup, steps) => ({

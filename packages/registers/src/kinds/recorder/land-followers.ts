@@ -10,13 +10,13 @@ import { secondsPerDay } from "@attestry/core/internal/units";
 import type { RecordState, Rules } from "@attestry/core/register";
 import { shortParcelNumbersOf } from "../../fields/names/parcel-numbers.ts";
 import { numberWordsOf } from "../../fields/search-words.ts";
+import type { FollowersNote } from "../../model/register-kind.ts";
 import { dayField } from "../../records/mentions.ts";
 import { findCandidates } from "../../records/search-by-words.ts";
 import { exactRange, indexKeyOf } from "../../store/index/index-keys.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext, WriteLock } from "../../store/state/register-context.ts";
 import { skipMismatch } from "../../store/state/skip-mismatch.ts";
-import type { ApplicationNote } from "../../store/tables/stored-types.ts";
 import { isLandRegister, listInstrumentRegisters } from "./naming-instruments.ts";
 
 type NewStep = Parameters<WriteLock["registerSteps"]>[0][number];
@@ -48,11 +48,11 @@ async function withLandFollowers(context: ReadContext, step: NewStep): Promise<N
 /** The notes for a recent instrument that is being imported. Its values are not stored yet, so they come from its row. */
 export async function noteImportFollowers(
   context: ReadContext,
-  { register, kind }: Rules,
+  { register }: Rules,
   { entries = [], fields = {} }: OldRecord,
-): Promise<ApplicationNote[]> {
+): Promise<FollowersNote[]> {
   const isRecent = Date.parse(fields[dayField] ?? "") / 1000 > context.now() - newsPeriodSeconds;
-  if (kind !== "recorder" || !isRecent) return [];
+  if (!isRecent) return [];
   if (accessOfRecord(await context.profiles.readParsed(register), fields) === "entitled") return [];
 
   return noteFollowers(
@@ -61,8 +61,8 @@ export async function noteImportFollowers(
   );
 }
 
-async function noteFollowers(context: ReadContext, parcels: readonly string[]): Promise<ApplicationNote[]> {
-  const notes: ApplicationNote[] = [];
+async function noteFollowers(context: ReadContext, parcels: readonly string[]): Promise<FollowersNote[]> {
+  const notes: FollowersNote[] = [];
   for (const register of parcels.length === 0 ? [] : context.ruleBook.registers) {
     if (!(await isLandRegister(context, register))) continue;
     const followers = await context.reader.listFollowers(register, await findTitles(context, register, parcels));

@@ -1,9 +1,10 @@
 /** Finds the later instruments that refer to one, as a viewer may see them. They do not change the record that they name. */
 
-import type { LaterInstrument, RecordStanding } from "@attestry/core/client";
+import type { LaterInstrument, ParcelInstrument, RecordStanding } from "@attestry/core/client";
 import { standingMarksOf } from "@attestry/core/internal/proofs";
 import { choiceLabel, type Profile, parcelRole, referencesOf } from "@attestry/core/internal/register";
 import { type Grants, isGranted, type RecordState } from "@attestry/core/register";
+import type { ListedDocument } from "../../model/register-kind.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
 import { isPlaceholder, isRemoved, isUnderReview } from "../../records/audience/withdrawals.ts";
 import { laterDigestOf } from "../../records/extracts/list-digest.ts";
@@ -14,7 +15,7 @@ import { decryptRecordTexts } from "../../records/record-texts.ts";
 import { readVoidingOrder } from "../../records/voiding-order.ts";
 import { exactRange, linkKey } from "../../store/index/index-keys.ts";
 import { readPaper } from "../../store/state/hidden-papers.ts";
-import type { ReadContext } from "../../store/state/register-context.ts";
+import { type ReadContext, requireRecord } from "../../store/state/register-context.ts";
 import { createRegisterView, type RegisterView } from "../../views/register-view.ts";
 
 interface ReadInstrument extends IndexedInstrument {
@@ -204,4 +205,21 @@ export async function findLaterInstrumentsChanged(
     if (!digests.includes(list)) return { entryIndex: entry + 1 };
   }
   return undefined;
+}
+
+/** The page no longer lists a canceled or struck release, but its mortgage burdens the land again. */
+export async function listVoided(
+  context: ReadContext,
+  register: string,
+  { number, laterInstruments = [] }: ParcelInstrument,
+): Promise<ListedDocument[]> {
+  const view = createRegisterView(context, register, anonymousViewer);
+  const record = await requireRecord(context, register, number);
+  const { voided } = await findLaterInstruments(context, view, record, (await view.visibilityOf(record)).grants);
+
+  const listedNumbers = [number, ...laterInstruments.map((later) => later.number)];
+  const profile = await context.profiles.readParsed(register);
+  return voided
+    .filter(({ refers }) => refers.some((referred) => listedNumbers.includes(referred)))
+    .map(({ number, kind }) => ({ register, number, ...(kind && { kindLabel: kindLabelOf(profile, kind) }) }));
 }

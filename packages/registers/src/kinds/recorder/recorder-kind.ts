@@ -14,7 +14,8 @@ import { createStepDescriber, showSteps } from "../../views/document-step.ts";
 import { createRegisterView } from "../../views/register-view.ts";
 import { checkInstrumentValues, completeInstrumentCancellation, findTakenScan } from "./correct-instrument.ts";
 import { describeInstrumentOutcome, describeInstrumentStanding } from "./instrument-fate.ts";
-import { listLaterInstruments, listPublicLaterInstruments } from "./later-instruments.ts";
+import { noteImportFollowers } from "./land-followers.ts";
+import { listLaterInstruments, listPublicLaterInstruments, listVoided } from "./later-instruments.ts";
 import { searchByLand } from "./search-by-land.ts";
 import { withoutHiddenNames, withoutHiddenValues } from "./withhold-hidden.ts";
 
@@ -22,6 +23,9 @@ export const recorderKind: RegisterKind<ReadContext> = {
   describeStanding: describeInstrumentStanding,
   readPaperMarks: async () => ({ isInstrument: true }),
   findRefusals: findTakenScan,
+
+  noteImport: noteImportFollowers,
+  listVoided,
 
   checkRightValues: checkInstrumentValues,
   completeCancellation: completeInstrumentCancellation,

@@ -4,15 +4,13 @@ import type { ApplicationSummary, RegisterRecord } from "@attestry/core/client";
 import { isHidingStep } from "@attestry/core/internal/register";
 import { hidesLink, isPublicRegister, type Rules } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
-import { toApprovalInput } from "../../applications/approvals.ts";
-import { createEvaluator } from "../../applications/evaluator.ts";
-import { findTaking } from "../../applications/takings/guard-taking.ts";
+import type { PendingTaking } from "../../model/register-kind.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import { hiddenStepName } from "../audience/sealed-original.ts";
 
 interface ListedApplication extends Pick<ApplicationSummary, "application" | "name" | "lodgedAt"> {
-  readonly taking?: { readonly objectUntil: string | undefined } | undefined;
+  readonly taking?: PendingTaking | undefined;
 }
 
 /**
@@ -30,7 +28,7 @@ export async function listPendingForExtract(
   if (isPublicRegister(rules))
     return Array.fromAsync(waiting, async (application) => ({
       ...summarize(application),
-      taking: await describeTaking(context, rules, application),
+      taking: await context.kindOf(record.register).describeTaking?.(context, record.register, application.number),
     }));
 
   const listed = (isOwnExtract ? record.applications : waiting.map(summarize))
@@ -41,23 +39,6 @@ export async function listPendingForExtract(
 
 function summarize({ number, step, time }: RegisterApplication): ListedApplication {
   return { application: number, name: step.name, lodgedAt: toIsoTime(time) };
-}
-
-/** Undefined unless the application takes a right from a holder who has not signed. An outside signer ends the notice. */
-async function describeTaking(
-  context: ReadContext,
-  rules: Rules,
-  application: RegisterApplication,
-): Promise<ListedApplication["taking"]> {
-  const input = await createEvaluator(context, rules).buildDecisionInput(
-    application.step,
-    toApprovalInput(application),
-  );
-  const taking = await findTaking(context, input);
-  if (taking === undefined) return undefined;
-
-  const { isConfirmed, noticeEnd = 0 } = taking;
-  return { objectUntil: !isConfirmed && noticeEnd > context.now() ? toIsoTime(noticeEnd) : undefined };
 }
 
 function isSecretStep(rules: Rules, name: string): boolean {

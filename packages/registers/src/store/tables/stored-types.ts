@@ -10,6 +10,7 @@ import {
   type WrittenApproval,
 } from "@attestry/core/register";
 import type { StoredStep } from "../../model/history-step.ts";
+import type { FollowersNote } from "../../model/register-kind.ts";
 
 /** A stored record. */
 export interface StoredRecord {
@@ -59,13 +60,7 @@ export type ApplicationNote =
   | { readonly kind: "request"; readonly text: string; readonly time: number }
   /** The pseudo record numbers under which somebody follows a name in the step (`alerts/name-alerts.ts`). */
   | { readonly kind: "names"; readonly followed: readonly string[]; readonly time: number }
-  /** The subscriptions in a land register that may follow an instrument's land (`kinds/recorder/land-followers.ts`). */
-  | {
-      readonly kind: "land-followers";
-      readonly register: string;
-      readonly followers: readonly string[];
-      readonly time: number;
-    }
+  | FollowersNote
   /** An official's answer to a question about the dates (`applications/questions.ts`). */
   | {
       readonly kind: "answer";
