@@ -90,7 +90,8 @@ function areaCell(figure: number, { unit, isUnitInCell }: Choices): { cell: Cell
 }
 
 function dayCell(year: number, { dateFormat: format, countsFrom1904 }: Choices): Cell {
-  const shown = { "yyyy-mm-dd": `${year}-03-25`, "m/d/yyyy": `3/25/${year}` }[format] ?? `25-Mar-${year}`;
+  const texts = { "yyyy-mm-dd": `${year}-03-25`, "m/d/yyyy": `3/25/${year}`, "d-mmm-yyyy": `25-Mar-${year}` };
+  const shown = texts[format];
   return { shown, stored: { value: Date.UTC(year, 2, 25) / 86_400_000 + (countsFrom1904 ? 24_107 : 25_569), format } };
 }
 

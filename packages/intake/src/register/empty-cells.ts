@@ -100,7 +100,7 @@ export function listPlaceholderChoices(table: Table, mapping: Mapping): Placehol
   if (mapping.isOwn) return [];
   const nameColumns = listNameColumns(mapping);
   const personColumns = columnsOf(listPersonSources(mapping));
-  const fieldColumns = columnsOf(Object.values(mapping.fields ?? {}));
+  const fieldColumns = columnsOf([...Object.values(mapping.fields ?? {}), mapping.keep]);
   return countPlaceholders(table).counts.flatMap(({ column, text, count }) => {
     const isPerson = includesAllNames(personColumns, [column]);
     if (!isPerson && !includesAllNames(fieldColumns, [column])) return [];

@@ -15,7 +15,11 @@ function filesOf(name: string) {
   return Object.entries(nights[0] ?? {}).map(([path, content]) => testFile(path, Buffer.from(content)));
 }
 
-const answerNoStatus = (page: Page) => page.getByRole("button", { name: "None: the table has no status" }).click();
+async function chooseColumns(page: Page): Promise<void> {
+  await page.getByLabel("Record’s number", { exact: true }).selectOption("No");
+  await page.getByLabel("Status", { exact: true }).selectOption({ label: "None" });
+  await page.getByRole("button", { name: "Ignore the remaining" }).click();
+}
 
 test("offices' layouts in the browser", async (t) => {
   if ((await openBrowser(t)) === undefined) return;
@@ -89,10 +93,9 @@ test("offices' layouts in the browser", async (t) => {
     await page.locator("input[type=file]").first().setInputFiles(filesOf("IJE"));
     await page.getByLabel(words.positions.label).fill(positions);
     await page.keyboard.press("Tab");
-    await page.getByRole("button", { name: "The column No" }).click();
-    await answerNoStatus(page);
+    await chooseColumns(page);
     await page.getByRole("heading", { name: "Record 000001" }).waitFor();
-    await page.getByLabel("Keep Last name").check();
+    await page.getByLabel("Imported as: Last name").selectOption("keep");
     await page.getByText("NA", { exact: true }).waitFor();
     await page.getByLabel(words.empty.choice("NA", "Last name", 1)).check();
     await page.getByText("KIM", { exact: true }).waitFor();
@@ -106,8 +109,7 @@ test("offices' layouts in the browser", async (t) => {
     await fileField.setInputFiles(filesOf("IJE"));
     await page.getByLabel(words.positions.label).fill(positions);
     await page.reload();
-    await page.getByRole("button", { name: "The column No" }).click();
-    await answerNoStatus(page);
+    await chooseColumns(page);
     await page.getByRole("heading", { name: "Record 000001" }).waitFor();
     await fileField.setInputFiles(testFile("other.csv", Buffer.from("Number,First name,Last name\nB-1,Ann,Miller\n")));
     await page.getByRole("heading", { name: "Record B-1" }).waitFor();
