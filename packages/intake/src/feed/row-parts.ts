@@ -3,6 +3,7 @@ import type { OldEntry, OldHolder, OldRecord } from "@attestry/core/client";
 import { parseShare, type Share } from "../register/share.ts";
 import { isOneHolder } from "../table/cells/holder-names.ts";
 import { isOwnNameField } from "../table/cells/no-value.ts";
+import { isEmptyDate } from "../table/cells/parse-day.ts";
 import type { SplitRow } from "../table/split-rows.ts";
 import { isReason } from "../words/reason.ts";
 import type { FeedTable } from "./feed-mapping.ts";
@@ -13,6 +14,7 @@ import {
   listValueColumns,
   notSealed,
   type TableColumns,
+  type ValueReader,
 } from "./feed-value.ts";
 
 export const badRowCodes = [
@@ -89,6 +91,12 @@ export interface RowPart {
   files?: string[];
 }
 
+/** SQL Server writes 1900-01-01 for an empty date, which must not end an order or a license. */
+function withoutEmptyEnd(field: string, read: ValueReader): ValueReader {
+  if (field !== "last-day" && field !== "valid-until") return read;
+  return (cells) => (isEmptyDate(read(cells)) ? "" : read(cells));
+}
+
 /** Returns a function that reads a row. Its id is empty if it cannot be read. @throws as `createValueReader` */
 export function createPartReader(
   mapping: FeedTable,
@@ -105,7 +113,7 @@ export function createPartReader(
   const readDeleted = code(mapping.deleted);
   const fields = Object.entries(mapping.fields ?? {}).map(([name, value]) => ({
     name,
-    read: createValueReader(value, columns, isOwnNameField(name) ? "name" : "text"),
+    read: withoutEmptyEnd(name, createValueReader(value, columns, isOwnNameField(name) ? "name" : "text")),
   }));
   const entries = mapping.entries?.map(({ kind, name }) => ({
     readKind: code(kind),
