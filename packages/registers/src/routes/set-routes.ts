@@ -1,14 +1,15 @@
 /** The routes by which one person reads and approves a set of applications, a page at a time. */
 
 import { isAttestryError } from "@attestry/core";
-import { defineResource, oneOf } from "@attestry/platform/internal/http";
+import { createRateLimiter, defineResource, oneOf } from "@attestry/platform/internal/http";
 import type { FastifyInstance } from "fastify";
 import { Type } from "typebox";
+import { isOfficial } from "../records/audience/viewer-grants.ts";
 import type { Registers } from "../registers.ts";
 import { applicationParams, applicationSchema, applicationsQuery, approvalBody } from "./application-schemas.ts";
 import { recordSchema } from "./record-schemas.ts";
 import { registerLimits } from "./register-limits.ts";
-import { viewerOf } from "./request-viewer.ts";
+import { findKnownSender, viewerOf } from "./request-viewer.ts";
 import { behindSchema, positiveIntSchema, registerParams, strict } from "./value-schemas.ts";
 
 /** The errors that concern only one application, and do not hold up the others. */
@@ -50,17 +51,26 @@ export function addSetRoutes(app: FastifyInstance, registers: Registers): void {
     },
   });
 
+  const approvalLimiter = createRateLimiter(registerLimits.sign.requestRate);
   app.post("/v1/registers/:register/approvals", {
     config: { limit: registerLimits.apply },
     schema: {
       summary: "Approve several applications",
-      description: "After an error, some may be approved. Sending an approval again is safe.",
+      description:
+        "After an error, some may be approved. Sending an approval again is safe. Each approval counts as a request for a single approval, except from staff and officials who sign in or show a pass.",
       params: registerParams,
       body: Type.Object({ approvals: Type.Array(setApprovalSchema, { maxItems: 50 }) }, strict),
       response: { 200: approvedSetSchema },
     },
     async handler(request) {
       const { approvals } = request.body;
+      if (request.principal === undefined) {
+        const sender = await findKnownSender(registers, request);
+        const rules = registers.allRules().get(request.params.register);
+        const isExempt = sender && rules && isOfficial(rules, { parties: [sender] });
+        if (!isExempt) approvalLimiter.consume(sender ?? request.ip, approvals.length);
+      }
+
       const results = await registers.approveAll(
         request.params.register,
         approvals,
