@@ -6,7 +6,11 @@ import { wordsOf } from "../../fields/search-words.ts";
 /** How much each part of a title has changed. The parts are "holders", "parcels", and each kind of entry. */
 export type RightChanges = ReadonlyMap<string, number>;
 
-const [same, reworded, replaced] = [0, 1, 2];
+const [same, reworded, otherTerms, replaced] = [0, 1, 2, 3];
+
+const maxAddedWords = 2;
+/** How far the other titles may outnumber the changed ones early in an import, where some rows are right by chance. */
+const maxShortfall = 2;
 
 interface Right {
   readonly part: string;
@@ -32,25 +36,49 @@ export function compareRights(before: OldRecord, after: OldRecord): RightChanges
   return new Map(parts.values().map((part) => [part, gradeChange(within(oldRights, part), within(newRights, part))]));
 }
 
-/** Case, punctuation and the order of a name's words do not count. A name that keeps one of its words is only reworded. */
+/** Pairs each old right with the closest new one. */
 function gradeChange(before: readonly Right[], after: readonly Right[]): number {
-  const wordsIn = ({ name = "" }: Right): string[] => wordsOf(name).sort();
-  const describe = (rights: readonly Right[]): string =>
-    String(rights.map((right) => JSON.stringify([wordsIn(right), right.terms])).sort());
-  if (describe(before) === describe(after)) return same;
+  if (before.length !== after.length) return replaced;
 
-  const newWords = new Set(after.flatMap(wordsIn));
-  const keepsEverybody = before.every((right) => wordsIn(right).some((word) => newWords.has(word)));
-  return keepsEverybody && before.length === after.length ? reworded : replaced;
+  const unpaired = [...after];
+  const grades = before.map((old) => {
+    const candidates = unpaired.map((right) => gradeRight(old, right));
+    const closest = Math.min(...candidates);
+    unpaired.splice(candidates.indexOf(closest), 1);
+    return closest;
+  });
+  return Math.max(...grades);
+}
+
+function gradeRight(before: Right, after: Right): number {
+  const hasSameTerms = JSON.stringify(before.terms) === JSON.stringify(after.terms);
+  return Math.max(gradeName(before.name, after.name), hasSameTerms ? same : otherTerms);
+}
+
+/** Case, punctuation, spaces between letters and the order of words do not count. A reworded name only gains or loses words. */
+function gradeName(before = "", after = ""): number {
+  const [shorter = [], longer = []] = [before, after].map(wordsOf).sort((a, b) => a.length - b.length);
+  const unspaced = (words: string[]): string => words.join(" ").replace(/(?<=\p{L}) (?=\p{L})/gu, "");
+  if (unspaced(shorter) === unspaced(longer) || String(shorter.toSorted()) === String(longer.toSorted())) return same;
+
+  const isContained = shorter.length > 0 && shorter.every((word) => longer.includes(word));
+  return isContained && longer.length - shorter.length <= maxAddedWords ? reworded : replaced;
 }
 
 /**
- * Whether most titles get other owners, or else each part's greatest change is made to most titles.
- * @param titles undefined for a title that stays canceled
+ * Whether most titles get other owners, or else each part's greatest change is made to most titles. Titles that were
+ * imported later cannot outvote earlier ones, since anybody who imports can name the same source.
+ * @param titles in the order of their import; undefined for a title that stays canceled
  */
 export function changesTitlesAlike(titles: readonly (RightChanges | undefined)[]): boolean {
-  const isCommon = (part: string, grade: number): boolean =>
-    2 * titles.filter((changes) => (changes?.get(part) ?? same) >= grade).length > titles.length;
+  function isCommon(part: string, grade: number): boolean {
+    let lead = 0;
+    for (const changes of titles) {
+      lead += (changes?.get(part) ?? same) >= grade ? 1 : -1;
+      if (lead < -maxShortfall) return false;
+    }
+    return lead > 0;
+  }
   if (isCommon("holders", replaced)) return true;
   if (titles.includes(undefined)) return false;
 

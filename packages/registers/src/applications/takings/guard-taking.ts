@@ -112,14 +112,16 @@ export async function guardTaking(context: ReadContext, input: DecisionInput, de
 
 function describeNotice({ confirmers }: Taking, { step, record }: DecisionInput): string {
   if (record === undefined)
-    return `This land is in a title that was canceled with its import. Import the table as a correction, with the same title numbers, or wait until the cancellation is ${noticeDays} working days old.`;
+    return `This land is in a title that was canceled with its import. Import the table as a correction, with the same title numbers. For other numbers, restore the titles with the earlier table, cancel them again with an outside signer approving first, and then import. Or wait until the cancellation is ${noticeDays} working days old.`;
 
   const offices = confirmers.map(({ as }) => (as === "order" ? "court" : as)).join(" or ");
   const isInSet = parseStepMeaning(step).mistake?.set !== undefined;
   return [
     `This change takes a right from a holder who has not signed, so anybody may object for ${noticeDays} working days.`,
     offices && `It is registered earlier if a ${offices} approves it.`,
-    isInSet && "An unused import does not wait once all of its titles are approved, unless the set picks out a few.",
+    isInSet &&
+      "An unused import does not wait once all of its titles are approved, unless the set picks out a few or one correction cannot be registered.",
+    isInSet && offices && "To finish today in that case, have that signer approve the set too.",
   ]
     .filter(Boolean)
     .join(" ");

@@ -21,11 +21,13 @@ import { replayUntil } from "../../records/audience/records-before-step.ts";
 import { decryptNames } from "../../records/describe-record.ts";
 import { toTableRecord } from "../../records/table-record.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
+import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
 import type { ReadContext } from "../../store/state/register-context.ts";
 import type { RuleBook } from "../../store/state/rule-book.ts";
 import { signersOf } from "../approvals.ts";
-import { lacksSecondOfficial } from "../correction-safeguards.ts";
+import { findBrokenComparisons } from "../compare-dates.ts";
+import { findCorrectionRefusal, findMissingConsent, lacksSecondOfficial } from "../correction-safeguards.ts";
 import { changesTitlesAlike, compareRights, type RightChanges } from "./changed-rights.ts";
 import { noticeDays, wasConfirmed } from "./settled-rules.ts";
 
@@ -108,23 +110,38 @@ async function* scanImport(
 async function findLastReady(context: ReadContext, set: ImportSet, start: string): Promise<string | undefined> {
   let last = start;
   for await (const title of scanImport(context, set, start)) {
-    if (title === undefined || !isInSet(context, set, title) || (await isReliedOn(context, title))) return last;
+    if (title === undefined || !(await isInSet(context, set, title)) || (await isReliedOn(context, title))) return last;
     last = title.record.number;
   }
   return undefined;
 }
 
 /** Whether the title's correction in the set is registered or lacks only the notice period, or the title stays canceled. */
-function isInSet({ now }: ReadContext, set: ImportSet, { record, history, waiting }: ImportedTitle): boolean {
-  if (record.number === set.step.record || history.some(({ mistake }) => mistake?.set === set.number)) return true;
+async function isInSet(
+  context: ReadContext,
+  set: ImportSet,
+  { record, history, waiting }: ImportedTitle,
+): Promise<boolean> {
+  if (history.some(({ mistake }) => mistake?.set === set.number)) return true;
 
+  const isBeingDecided = record.number === set.step.record;
   const member = findMember(set, waiting);
-  if (member === undefined) return findRecordCancellation(history) !== undefined;
+  if (member === undefined) return isBeingDecided || findRecordCancellation(history) !== undefined;
 
   const { step, approvals, code } = member;
-  const rules = withoutInterestedOfficials(set.rules, step, [record]);
-  const input = { rules, record, step, approvals: signersOf(approvals), now: now() };
-  return code !== "OBJECTION" && decide(input).decision === "register" && !lacksSecondOfficial(input);
+  if ((await findBrokenComparisons(context, set.rules, { step })).refusals.length > 0) return false;
+  if (isBeingDecided) return true;
+
+  const rules = withoutInterestedOfficials(await withoutRemovedOfficials(context, set.rules), step, [record]);
+  const input = { rules, record, step, approvals: signersOf(approvals), now: context.now() };
+  return (
+    waiting.length === 1 &&
+    code !== "OBJECTION" &&
+    decide(input).decision === "register" &&
+    !lacksSecondOfficial(input) &&
+    (await findMissingConsent(context, input, [])).length === 0 &&
+    (await findCorrectionRefusal(context, input)) === undefined
+  );
 }
 
 const findMember = ({ number }: ImportSet, waiting: ImportedTitle["waiting"]): RegisterApplication | undefined =>
@@ -142,18 +159,41 @@ async function isReliedOn({ issuer }: ReadContext, { record, history, waiting }:
 async function treatsTitlesAlike(context: ReadContext, set: ImportSet): Promise<boolean> {
   if (parseStepMeaning(set.step).mistake?.isCanceled) return true;
 
-  const titles: (RightChanges | undefined)[] = [];
+  const titles: [imported: number, RightChanges | undefined][] = [];
+  const claimedParcels = new Set<string>();
   for await (const title of scanImport(context, set)) {
     if (title === undefined || (await hasConfirmedCorrection(context, set, title))) return false;
 
     const { record, history, waiting } = title;
     const member = findMember(set, waiting);
+    const result = member ? previewOutcome(set.rules, member.step, [record], context.now())?.record : record;
+    if (result === undefined || (member && !(await claimParcels(context, set, result, claimedParcels)))) return false;
+
+    const imported = history[0]?.number ?? 0;
     const cancellation = member ? undefined : findRecordCancellation(history);
-    if (cancellation === undefined) titles.push(await findNetChanges(context, set.rules, record, member));
+    if (cancellation === undefined) titles.push([imported, await findNetChanges(context, record, result, member)]);
     // A title that was canceled by itself has had the ordinary safeguards.
-    else if (cancellation.mistake?.set !== undefined) titles.push(undefined);
+    else if (cancellation.mistake?.set !== undefined) titles.push([imported, undefined]);
   }
-  return changesTitlesAlike(titles);
+  return changesTitlesAlike(titles.sort(([a], [b]) => a - b).map(([, changes]) => changes));
+}
+
+/** False if another member or another open title has one of the title's parcels. */
+async function claimParcels(
+  { reader }: ReadContext,
+  { rules }: ImportSet,
+  title: RecordState,
+  claimed: Set<string>,
+): Promise<boolean> {
+  const parcels = title.parcels.map(({ number }) => number);
+  if (parcels.some((parcel) => claimed.has(parcel))) return false;
+  for (const parcel of parcels) claimed.add(parcel);
+
+  const numbers = (await reader.listTitles(title.register, parcels)).filter((number) => number !== title.number);
+  const others = await reader.readRecords(title.register, numbers);
+  return !others.some(
+    (other) => rules.held.includes(other.state) && other.parcels.some(({ number }) => parcels.includes(number)),
+  );
 }
 
 /** Going back to the import would undo what an outside signer has confirmed. */
@@ -165,12 +205,11 @@ async function hasConfirmedCorrection(context: ReadContext, set: ImportSet, titl
 
 async function findNetChanges(
   context: ReadContext,
-  rules: Rules,
   record: RecordState,
+  result: RecordState,
   member: RegisterApplication | undefined,
 ): Promise<RightChanges> {
   const imported = (await replayUntil(context, record, () => true)) ?? record;
-  const result = (member && previewOutcome(rules, member.step, [record], context.now())?.record) ?? record;
   const namesOf = await decryptNames(await context.loadSecrets(), [imported, result], member);
   return compareRights(toTableRecord(imported, namesOf(imported)), toTableRecord(result, namesOf(result)));
 }
