@@ -142,7 +142,7 @@ test("a mark does not count for a record that several files of the first table h
 
 test("a database's empty date is no last day, but may be a day of birth", async () => {
   const fields = { "last-day": "{day|date}", "date-of-birth": "{day|date}" };
-  const mapping = { tables: [{ file: "a.csv", number: "{no}", fields }] };
+  const mapping: FeedMapping = { scope: "changes", tables: [{ file: "a.csv", number: "{no}", fields }] };
   const [row] = await readAll(mapping, { "a.csv": "no,day\n1,1900-01-01 00:00:00" }, 64);
   assert.deepEqual(row && "record" in row && row.record.fields, { "date-of-birth": "1900-01-01" });
 });
