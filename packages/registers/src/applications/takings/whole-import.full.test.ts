@@ -4,7 +4,7 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import type { OldRecord } from "@attestry/core/client";
 import { evidence, openCorrectionOffice, people } from "../../../test-kit/correction-office.ts";
-import { createPerson, hashOf, type Person } from "../../../test-kit/register.ts";
+import { answer, createPerson, hashOf, type Person } from "../../../test-kit/register.ts";
 
 const { officer, senior, surveyor, clerk } = people;
 const reason = "The wrong table.";
@@ -48,9 +48,9 @@ test("the redo of an unused import", async (t) => {
     await admin.importRecords("land", { records: rowsOf(firstOwners), source });
 
     async function file(records: OldRecord[]): Promise<number> {
-      const answer = await admin.importRecords("land", { records, source: newSource(), correct: { reason } });
-      assert.deepEqual(answer.refused, []);
-      return answer.corrections?.set ?? assert.fail();
+      const filed = await admin.importRecords("land", { records, source: newSource(), correct: { reason } });
+      assert.deepEqual(filed.refused, []);
+      return filed.corrections?.set ?? assert.fail();
     }
     const read = () => Promise.all(rowsOf(firstOwners).map(({ number }) => admin.record("land", number)));
     return {
@@ -193,6 +193,17 @@ test("the redo of an unused import", async (t) => {
       await approveSet(corrections?.set);
       assert.equal((await admin.application("land", (corrections?.set ?? 0) + 2)).reason, "NOTICE");
     }
+  });
+
+  await t.test("a withdrawn objection does not register one member alone", async () => {
+    const { rowsOf, file, listOwners } = await importTitles();
+    const set = await file(rowsOf(otherOwners));
+    const hash = hashOf(await admin.application("land", set));
+    await office.anybody.object("land", set, await answer(people.stranger, "objection", hash, "No."));
+    await approveSet(set);
+
+    await office.anybody.withdraw("land", set, await answer(people.stranger, "withdrawal", hash, "Yes."));
+    assert.deepEqual(await listOwners(), owners);
   });
 
   await t.test("a late member does not join a finished set", async () => {

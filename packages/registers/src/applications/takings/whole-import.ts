@@ -128,7 +128,9 @@ async function isInSet(
   const member = findMember(set, waiting);
   if (member === undefined) return isBeingDecided || findRecordCancellation(history) !== undefined;
 
-  const { step, approvals, code } = member;
+  const { step, approvals } = member;
+  // A withdrawn objection counts too, since its withdrawal would register this member without the others.
+  if ((await context.reader.listObjections(step.register, member.number)).length > 0) return false;
   if ((await findBrokenComparisons(context, set.rules, { step })).refusals.length > 0) return false;
   if (isBeingDecided) return true;
 
@@ -136,7 +138,6 @@ async function isInSet(
   const input = { rules, record, step, approvals: signersOf(approvals), now: context.now() };
   return (
     waiting.length === 1 &&
-    code !== "OBJECTION" &&
     decide(input).decision === "register" &&
     !lacksSecondOfficial(input) &&
     (await findMissingConsent(context, input, [])).length === 0 &&
