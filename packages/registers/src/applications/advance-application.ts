@@ -41,6 +41,7 @@ import { applyCourtStep } from "./court-steps.ts";
 import { decideTogether, maxPageSize, valuesOf } from "./decide-together.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { findSupportingOrders } from "./orders-in-force.ts";
+import { redoesWholeImport } from "./takings/whole-import.ts";
 import { keepInQueue, reviseIfOvertaken } from "./overtaken.ts";
 import { withoutRemovedSigners } from "./removed-signers.ts";
 import { holdIfUnlisted } from "./stranger-applications.ts";
@@ -64,8 +65,13 @@ export async function reevaluatePending(tx: WriteLock, register: string, records
     records === undefined
       ? tx.reader.findWaiting(register).then(({ knownItems }) => knownItems)
       : tx.reader.listWaiting(register, records);
-  const numbers = (await waiting.catch(skipMismatch([]))).map(({ number }) => number);
+  const applications = await waiting.catch(skipMismatch([]));
+  const numbers = applications.map(({ number }) => number);
   await reevaluateInOrder(tx, register, numbers);
+
+  // If the change has completed the redo of an import, no title of that import may be corrected alone.
+  for (const { step } of records === undefined ? [] : applications)
+    if (await redoesWholeImport(tx, tx.ruleBook.current(register).rules, step)) return reevaluatePending(tx, register);
 }
 
 /** Re-evaluates those of the applications that are still pending. The transaction must lock all registers. */

@@ -206,6 +206,19 @@ test("the redo of an unused import", async (t) => {
     assert.deepEqual(await listOwners(), owners);
   });
 
+  await t.test("refusing another application on a title does not register its member alone", async () => {
+    const { rowsOf, file, listOwners } = await importTitles();
+    const set = await file(rowsOf(otherOwners));
+    const lien = { verb: "add", kind: "lien", party: clerk.party, amount: 100 } as const;
+    const victim = office.recordAt("land", rowsOf(owners)[2]?.number ?? "");
+    const { application, state } = await victim.lodge({ step: "file-lien", change: [lien] });
+    await approveSet(set);
+    assert.deepEqual([state, await listOwners()], ["waiting", owners]);
+
+    await admin.refuse("land", application, "Filed by mistake.");
+    assert.deepEqual(await listOwners(), otherOwners);
+  });
+
   await t.test("a late member does not join a finished set", async () => {
     const { rowsOf, correct, cancel, read } = await importTitles([...owners, "Flo Oak"]);
     await cancel();
