@@ -82,7 +82,11 @@ export interface RegisterClient extends CaseworkClient {
   /** @param answer an official's answer to the question of POLICY_QUESTION */
   approve(register: string, application: number, approval: Approval, answer?: string): Promise<ApplicationState>;
   /** As `applications` with the query `with`, but each application is whole, and comes with its record. */
-  readSet(register: string, application: number, query?: { readonly party?: RegisterParty | undefined; readonly before?: number | undefined }): Promise<SetPage>;
+  readSet(
+    register: string,
+    application: number,
+    query?: { readonly party?: RegisterParty | undefined; readonly before?: number | undefined },
+  ): Promise<SetPage>;
   /** Takes up to 50 approvals, by the numbers of their applications. */
   approveAll(register: string, approvals: ReadonlyMap<number, Approval>): Promise<ApprovedSet>;
   /**

@@ -82,7 +82,8 @@ export function createRankReader(readText: CellReader, { rank, ranks }: Mapping)
 
   return (cells) => {
     const text = readText(cells);
-    if (/^\d{4}-\d\d-\d\d[ T]\d\d:\d\d(:\d\d)?$/.test(text)) return text;
+    const [, day, time = "", seconds = ":00"] = /^(\d{4}-\d\d-\d\d)[ T](\d\d:\d\d)(:\d\d)?$/.exec(text) ?? [];
+    if (day !== undefined) return `${day} ${time}${seconds}`;
 
     const position = findMeaning(ranks, text) ?? /^0*([1-9]\d*)(\.0*|st|nd|rd|th)?$/i.exec(text)?.[1];
     if (position !== undefined || text === "") return position ?? "";

@@ -1,6 +1,7 @@
 /** Puts a title's entries in their order of priority, since the register ranks them in the order in which it gets them. */
 import type { OldEntry } from "@attestry/core/client";
 import { isDay } from "@attestry/core/register";
+import { isEmptyDate } from "../table/cells/parse-day.ts";
 import { UnreadableRowError } from "./mapping-question.ts";
 
 export interface RankedEntry extends OldEntry {
@@ -18,7 +19,10 @@ export function orderEntries(entries: readonly RankedEntry[]): OldEntry[] {
   const ranks = rankedEntries.map(({ rank }) => rank as string);
   const isClear = (rank: string, index: number): boolean => {
     if (rank === "") return ranks.length === 1;
-    return isDay(rank.slice(0, 10)) ? rank !== ranks[index - 1] : rank === String(index + 1);
+    if (!isDay(rank.slice(0, 10))) return rank === String(index + 1);
+
+    // Numbers, days and times cannot be compared with each other.
+    return rank !== ranks[index - 1] && rank.length === ranks[0]?.length && !isEmptyDate(rank.slice(0, 10));
   };
   if (!ranks.every(isClear)) throw new UnreadableRowError(["unclear-ranks", ranks.map((one) => one || "?").join(", ")]);
 

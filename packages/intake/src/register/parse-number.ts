@@ -40,6 +40,7 @@ export function parseAreaCell(
   if (area === "unit") return { reason: [/\d\s*A$/.test(text) ? "acres-or-ares" : "not-an-area", text] };
   // Nobody measures in thousandths of a square foot, so "5,000 sq ft" is clear.
   const isClear = typeof area === "object" && /^\d+ sq (ft|yd)$/.test(area.statedArea ?? "");
-  if (decimalMark === undefined && /[.,]\d/.test(text) && !isClear) return { reason: ["area-unclear", text], isAmbiguous: true };
+  if (decimalMark === undefined && /[.,]\d/.test(text) && !isClear)
+    return { reason: ["area-unclear", text], isAmbiguous: true };
   return area === "figure" ? { reason: ["area-mark", text, decimalMark ?? "."] } : area;
 }

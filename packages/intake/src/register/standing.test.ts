@@ -122,7 +122,16 @@ test("entries get the priorities that their cells show, or their title is refuse
   assert.equal(await lendersOf(["2", "1"], { rank: { text: "" } }), "AB");
   assert.equal(await lendersOf([""]), "A");
   assert.match(await lendersOf(["Junior", "1"]), /which priority "Junior" means/);
-  for (const cells of [["1", "1"], ["2"], ["1", "3"], ["1", ""], ["2020-03-25", "2020-03-25"]])
+  for (const cells of [
+    ["1", "1"],
+    ["2"],
+    ["1", "3"],
+    ["1", ""],
+    ["2020-03-25", "2020-03-25"],
+    ["1900-01-01 00:00:00", "2020-03-25 09:00"],
+    ["2020-03-25 09:00", "2020-03-25 09:00:00"],
+    ["1", "2020-03-25 09:00"],
+  ])
     assert.match(await lendersOf(cells), /have the priorities/, String(cells));
 });
 

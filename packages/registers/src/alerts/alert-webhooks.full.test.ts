@@ -201,6 +201,15 @@ test("following a house covers the recorder's documents, by mail, feed and webho
     assert.equal((await admin.importRecords("instruments", { records })).imported, 3);
     await assertNextAlert("Deed", "Escritura", "/instruments/records/NEW");
     assert.equal((await anybody.record("instruments", "NEW")).entries[0]?.name, "WREN, OTTO");
+
+    // A deed on land that nobody follows must look the same to a stranger.
+    const { fields } = records.find(({ number }) => number === "NEW") ?? assert.fail();
+    const unfollowed = { number: "OTHER", holders: [], entries: [{ kind: "parcel", name: "P-9999" }], fields };
+    await admin.importRecords("instruments", { records: [unfollowed] });
+    for (const number of ["NEW", "OTHER"]) {
+      const [step] = (await admin.record("instruments", number)).steps;
+      assert.equal((await anybody.application("instruments", step?.application ?? 0)).record, number);
+    }
   });
 
   await t.test(

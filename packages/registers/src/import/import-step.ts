@@ -36,7 +36,7 @@ export interface ImportedStep {
   readonly secrets: readonly EncryptedSecret[];
   /** What other steps of the import may change too: the names of keys, and the lists of parcels' titles. */
   readonly sharedItems: readonly string[];
-  /** Set only if somebody must be told of the record, since alerts belong to an application. */
+  /** Set if the record is news, since alerts belong to an application. It must not reveal whether anybody follows. */
   readonly application?: RegisterApplication;
 }
 
@@ -108,7 +108,7 @@ export function createImportStepBuilder(
         if (!encryptedNamesByKey.has(key)) encryptedNamesByKey.set(key, await secrets.encryptPartyName(key, name));
         encryptedValues.push(encryptedNamesByKey.get(key) as EncryptedSecret);
       }
-      const notes = (await context.kindOf(register).noteImport?.(context, rules, record)) ?? [];
+      const notes = await context.kindOf(register).noteImport?.(context, rules, record);
       lastApplicationNumber += 1;
       return {
         stepBytes: bytes,
@@ -116,7 +116,7 @@ export function createImportStepBuilder(
         updatedRecords: [decision.record, ...decision.others],
         secrets: encryptedValues,
         sharedItems: [...namesByKey.keys(), ...(parcels ?? []).map((parcel) => parcel.number)],
-        ...(notes.length > 0 && { application: { ...createApplication(step, bytes), notes } }),
+        ...(notes && { application: { ...createApplication(step, bytes), ...(notes.length > 0 && { notes }) } }),
       };
     } catch (error) {
       if (isAttestryError(error) && error.code === "MALFORMED_STEP") return { reason: error.code, why: error.message };

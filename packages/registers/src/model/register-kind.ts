@@ -39,8 +39,8 @@ export interface RegisterKind<Context> {
 
   // Alerts
 
-  /** What an imported record's step must note, so that the followers of other records hear of it. */
-  readonly noteImport?: (context: Context, rules: Rules, record: OldRecord) => Promise<FollowersNote[]>;
+  /** What an imported record's step must note, so that the followers of other records hear of it. Undefined if it is no news. */
+  readonly noteImport?: (context: Context, rules: Rules, record: OldRecord) => Promise<FollowersNote[] | undefined>;
   /** The struck or canceled documents that referred to this one, as far as the public may know of them. */
   readonly listVoided?: (context: Context, register: string, instrument: ParcelInstrument) => Promise<ListedDocument[]>;
 

@@ -71,7 +71,9 @@ function decideColumns({ rules }: World, table: OldTable, { mapping, open }: int
     ...(open.parts.includes("seal") && { confidential: sealColumn ?? none }),
   };
   const parcel = open.parts.includes("parcel") && { parcel: none };
-  return editMapping(mapping, { number, state, fields, ...parcel, ignore: open.columns });
+  // The proposal may take a case's number for the record's.
+  const ignore = [...open.columns, ...(mapping.number as readonly string[])];
+  return editMapping(mapping, { number, state, fields, ...parcel, ignore });
 }
 
 /** The registrar knows what "Active" and "N" mean. Other questions stay open. */

@@ -50,10 +50,10 @@ export async function noteImportFollowers(
   context: ReadContext,
   { register }: Rules,
   { entries = [], fields = {} }: OldRecord,
-): Promise<FollowersNote[]> {
+): Promise<FollowersNote[] | undefined> {
   const isRecent = Date.parse(fields[dayField] ?? "") / 1000 > context.now() - newsPeriodSeconds;
-  if (!isRecent) return [];
-  if (accessOfRecord(await context.profiles.readParsed(register), fields) === "entitled") return [];
+  if (!isRecent) return undefined;
+  if (accessOfRecord(await context.profiles.readParsed(register), fields) === "entitled") return undefined;
 
   return noteFollowers(
     context,
