@@ -64,6 +64,8 @@ test("settings for orders must state the seal, and an unlisted seal or status re
     {},
     sealedBy({ Y: "yes" }, ""),
     sealedBy({ Y: "yes" }, "not sealed"),
+    sealedBy({ Y: "yes" }),
+    sealedBy({ Y: "yes", N: "no", "": "not sealed" }),
     secrecy({ codes: { Y: "existence", "": "no" }, otherwise: "no" }),
     secrecy({ codes: { Y: "existence", N: "no" } }),
   ])
@@ -78,6 +80,25 @@ test("settings for orders must state the seal, and an unlisted seal or status re
   const rows = ["no,seal,status", "1,n,A", "2,Y,A", "3,Yes,A", "4,,A", "5,N/A,A", "6,N,RET", "7,N,"];
   assert.deepEqual(countsOf(await office.deliver(orders, { "a.csv": rows.join("\n") })), { added: 2, refused: 5 });
   assert.equal(await listShown(office, "1234567"), "1");
+});
+
+test("an unlisted empty cell seals like any other text, and an optional table cannot state the seal", async (t) => {
+  const office = await startCourt(t);
+  const tables = [...mappingOf({}).tables, { file: "b.csv", id: "{no}", isOptional: true, ...statedSeal }];
+  await assert.rejects(office.setUp(orders, { scope: "changes", tables }), /table that is not optional/);
+
+  await office.setUp(orders, mappingOf(sealedBy({ Y: "not sealed" }, "yes")));
+  const night = await office.deliver(orders, { "a.csv": "no,seal\n1,Y\n2,\n3,N/A\n4,NULL\n5,N" });
+  assert.deepEqual([countsOf(night), await listShown(office, "12345")], [{ added: 5 }, "1"]);
+});
+
+test("old codes that name no unsealed row, or call it no, are asked about", async (t) => {
+  for (const codes of [{ Y: "yes" }, { Y: "yes", N: "no" }]) {
+    const office = await startCourt(t);
+    const old = { publishes: "records", mapping: mappingOf(sealedBy(codes)) } as const;
+    await approveOldSettings(office, orders, old, mappingOf(statedSeal));
+    assert.equal(await isAsked(office, orders), true);
+  }
 });
 
 test("old settings that leave unlisted marks public keep taking orders, and show none until they are answered", async (t) => {

@@ -54,10 +54,10 @@ export interface TableColumns {
 }
 
 /**
- * A `key` names a record or a file, so it is empty if any of its columns is. A `standing` is a status or a seal, where an
- * empty cell is a code like any other.
+ * A `key` names a record or a file, so it is empty if any of its columns is. In a `seal`, an empty cell is a code like
+ * any other. That also holds for a `status`, unless it has an `otherwise`.
  */
-export type ValueUse = CellUse | "key" | "standing";
+export type ValueUse = CellUse | "key" | "status" | "seal";
 
 /** What a code of the seal's column means if its record is not sealed. */
 export const notSealed = "not sealed";
@@ -141,7 +141,7 @@ function createTemplateReader(template: string, table: TableColumns, use: CellUs
 /** @throws as `TableColumns.positionOf` */
 export function createValueReader(value: FeedValue | undefined, table: TableColumns, use: ValueUse): ValueReader {
   if (value === undefined) return () => "";
-  const plainUse = use === "standing" ? "code" : use;
+  const plainUse = use === "status" || use === "seal" ? "code" : use;
   if (typeof value === "string") return createTemplateReader(value, table, plainUse);
   const ownUse = value.codes === undefined || use === "key" ? plainUse : "code";
   const readFirst = createTemplateReader(value.from, table, ownUse);
@@ -150,10 +150,10 @@ export function createValueReader(value: FeedValue | undefined, table: TableColu
   if (value.codes === undefined) return read;
   const meanings = new Map(Object.entries(value.codes).map(([code, meaning]) => [code.toLowerCase(), meaning]));
   const column = value.from.matchAll(columnPattern).next().value?.[1] ?? "";
-  const emptyMeaning = use === "standing" && value.otherwise === undefined ? undefined : "";
+  const isEmptyCode = use === "seal" || (use === "status" && value.otherwise === undefined);
   return (cells) => {
     const text = read(cells);
-    const meaning = meanings.get(text.toLowerCase()) ?? (text === "" ? emptyMeaning : value.otherwise);
+    const meaning = meanings.get(text.toLowerCase()) ?? (text === "" && !isEmptyCode ? "" : value.otherwise);
     if (meaning === undefined) throw new BadCellError("code", column);
     return meaning;
   };

@@ -108,7 +108,7 @@ export function createPartReader(
   const key = (value: FeedValue | undefined) => createValueReader(value, columns, "key");
   const readId = key(mapping.id ?? mapping.number);
   const readNumber = key(mapping.number);
-  const readState = createValueReader(mapping.state, columns, "standing");
+  const readState = createValueReader(mapping.state, columns, "status");
   const readCorrection = code(mapping.correction);
   const readDeleted = code(mapping.deleted);
   const fields = Object.entries(mapping.fields ?? {}).map(([name, value]) => ({
@@ -117,7 +117,7 @@ export function createPartReader(
   }));
   const entries = mapping.entries?.map(({ kind, name }) => ({
     readKind: code(kind),
-    readName: createValueReader(name, columns, kind === "seal" ? "standing" : kind === "parcel" ? "code" : "text"),
+    readName: createValueReader(name, columns, kind === "seal" ? "seal" : kind === "parcel" ? "code" : "text"),
     noEntry: kind === "seal" ? notSealed : "",
   }));
   const holders = mapping.holders?.map(({ name, share }) => ({

@@ -82,7 +82,7 @@ function checkMapping(rules: Rules, mapping: FeedMapping): void {
     throw unfitError('the status must list each of its codes, and have no "otherwise"');
   if (lacksSeal(rules, mapping))
     throw unfitError(
-      'it must say which records are sealed. Add an entry of the kind "seal" whose "codes" list each text as "yes" or "not sealed", without "otherwise", or set "seal" to "none"',
+      'it must say which records are sealed. In a table that is not optional, add an entry of the kind "seal" whose "codes" list each text as "yes" or "not sealed" (never "no"), with at least one "not sealed" and without "otherwise". Or set "seal" to "none"',
     );
 }
 
