@@ -4,7 +4,7 @@ import { isAttestryError } from "@attestry/core";
 import { parseStepMeaning } from "@attestry/core/internal/register";
 import { parcelsIn, type Step } from "@attestry/core/register";
 import { alwaysAwaited, yieldToRequests } from "@attestry/platform/internal/system";
-import type { WriteLock } from "../store/state/register-context.ts";
+import { prefetchRecords, type WriteLock } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 
 /** The applications that are read together. Their histories must fit into the cache. */
@@ -33,7 +33,8 @@ export async function decideTogether<Item extends { readonly step: Step }, Resul
     usedKeys.clear();
   }
 
-  if (items.length > 2) await prefetch(tx, items).catch(skipMismatch(undefined));
+  const records = items.map(({ step }) => step.record);
+  await prefetchRecords(tx, items[0]?.step.register ?? "", records);
   for (const [index, item] of items.entries()) {
     const isInside = index > 0 && index < items.length - 1;
     const keys = isInside ? await listKeys(tx, item.step).catch(skipMismatch(undefined)) : undefined;
@@ -49,14 +50,6 @@ export async function decideTogether<Item extends { readonly step: Step }, Resul
 /** After any other error, a write may be pending, which later decisions would not see. */
 function isRefusal(error: unknown): boolean {
   return isAttestryError(error) && /^(POLICY_|VERIFY_|CONFLICT_|NOT_FOUND|UNAVAILABLE_MISMATCH)/.test(error.code);
-}
-
-/** The transaction keeps what it has proved, so the decisions need not read these rows one by one. */
-async function prefetch({ reader }: WriteLock, items: readonly { readonly step: Step }[]): Promise<void> {
-  const register = items[0]?.step.register ?? "";
-  const records = items.map(({ step }) => step.record);
-  await reader.readRecords(register, records);
-  await reader.listWaiting(register, records);
 }
 
 /** The record and the parcels that the decision reads or changes. Undefined if it may involve anything else. */

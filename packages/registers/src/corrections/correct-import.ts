@@ -11,7 +11,7 @@ import { findImportedState } from "../import/imported-states.ts";
 import type { MistakenStep } from "../model/corrected-history.ts";
 import { replayUntil } from "../records/audience/records-before-step.ts";
 import { findRecordCancellation } from "../records/withdrawn-documents.ts";
-import type { ReadContext, RegisterContext } from "../store/state/register-context.ts";
+import { prefetchRecords, type ReadContext, type RegisterContext } from "../store/state/register-context.ts";
 import type { RegisterView } from "../views/register-view.ts";
 import { correctToRow } from "./correct-to-row.ts";
 import { correctionError } from "./correction-error.ts";
@@ -29,6 +29,8 @@ export async function correctImport(
 ): Promise<ImportAnswer> {
   const members: SetMember[] = [];
   const otherRows: OldRecord[] = [];
+  const numbers = rows.map(({ number }) => number);
+  await prefetchRecords(context, view.rules.register, numbers);
   for (const [index, row] of (await protectAll(context, protectedNames, view.rules.register, rows)).entries()) {
     const [first] = await readVisibleHistory(context, view, row.number);
     if (first?.origin === "import") members.push(toMember(row, first.number));

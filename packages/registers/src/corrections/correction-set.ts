@@ -14,10 +14,13 @@ import { decideTogether, maxPageSize, valuesOf } from "../applications/decide-to
 import { createEvaluator, isUnsigned } from "../applications/evaluator.ts";
 import type { MistakenStep } from "../model/corrected-history.ts";
 import type { HistoryStep } from "../model/history-step.ts";
+import { decryptNames } from "../records/describe-record.ts";
 import { checkNoLedgerMismatch } from "../records/ledger-check.ts";
 import type { EncryptedSecret } from "../store/register-store.ts";
 import type { RegisterApplication } from "../store/state/application-state.ts";
+import { withCachedSecrets } from "../store/state/cached-secrets.ts";
 import type { ReadContext, RegisterContext, WriteLock } from "../store/state/register-context.ts";
+import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { RegisterView } from "../views/register-view.ts";
 import { correctionError } from "./correction-error.ts";
 import { draftCorrection, findMistakenStep, listValues } from "./file-correction.ts";
@@ -64,12 +67,17 @@ export async function fileSet(
   async function filePage(tx: WriteLock, page: readonly SetMember[]): Promise<void> {
     let number = await tx.nextApplicationNumber(request.register);
     const drafts: DraftedMember[] = [];
+    // The lock keeps erasures out, so the page's values are decrypted once.
+    const drafting = { ...tx, ...withCachedSecrets(tx) };
+    const numbers = page.map((member) => member.number);
+    const records = request.cancel ? [] : await tx.reader.readIntactRecords(request.register, numbers);
+    await decryptNames(await drafting.loadSecrets(), records).catch(skipMismatch(undefined));
 
     for (const member of page) {
       await yieldToRequests(alwaysAwaited);
       if (drafts.some(({ step }) => step.record === member.number)) await fileDrafts(tx, drafts.splice(0));
       try {
-        const result = await draftMember(tx, { ...request, with: set }, member, number);
+        const result = await draftMember(drafting, { ...request, with: set }, member, number);
         if (typeof result === "string") totals[result] += 1;
         else {
           drafts.push(result);

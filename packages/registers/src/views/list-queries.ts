@@ -22,7 +22,7 @@ import { isOfficial, namesAnyParty, viewerGrantsOf } from "../records/audience/v
 import { createTextMatcher } from "../records/match-texts.ts";
 import { withoutRemovedOfficials } from "../store/state/agreed-rules.ts";
 import { isPending, type RegisterApplication } from "../store/state/application-state.ts";
-import type { ReadContext } from "../store/state/register-context.ts";
+import { prefetchRecords, type ReadContext } from "../store/state/register-context.ts";
 import { skipMismatch } from "../store/state/skip-mismatch.ts";
 import type { ApplicationFilter } from "../store/tables/application-queries.ts";
 import { listDocumentNews } from "./document-news.ts";
@@ -112,6 +112,8 @@ async function* findMatches<T extends ApplicationSummary>(listing: Listing, show
   };
 
   for await (const page of readCandidates(listing)) {
+    const records = listing.related ? page.map((application) => application.record) : [];
+    await prefetchRecords(context, rules.register, records);
     const summaries = await mapSkippingDamaged(page, summarize, record);
     for (const [index, { step }] of page.entries()) {
       const summary = summaries[index];

@@ -83,6 +83,9 @@ async function followsFeed({ reader, notaryParty }: ReadContext, settledRules: R
 /** The decision, or else why the taking is refused or must wait. */
 export async function guardTaking(context: ReadContext, input: DecisionInput, decision: Decision): Promise<Decision> {
   const { rules, step, now, objections = [] } = input;
+  const isHeldUp = decision.decision === "refuse" || (decision.decision === "wait" && objections.length === 0);
+  if (isHeldUp && restsOnDocument(step)) return decision;
+
   const taking = await findTaking(context, input);
   if (taking === undefined) return decision;
 

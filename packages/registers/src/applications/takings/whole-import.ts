@@ -23,7 +23,7 @@ import { toTableRecord } from "../../records/table-record.ts";
 import { findRecordCancellation } from "../../records/withdrawn-documents.ts";
 import { withoutRemovedOfficials } from "../../store/state/agreed-rules.ts";
 import type { RegisterApplication } from "../../store/state/application-state.ts";
-import type { ReadContext } from "../../store/state/register-context.ts";
+import { prefetchRecords, type ReadContext } from "../../store/state/register-context.ts";
 import type { RuleBook } from "../../store/state/rule-book.ts";
 import { signersOf } from "../approvals.ts";
 import { findBrokenComparisons } from "../compare-dates.ts";
@@ -89,13 +89,16 @@ async function isWhole(context: ReadContext, set: ImportSet): Promise<boolean> {
 
 /** The import's titles after the record `start`. Undefined stands for records that cannot be read. */
 async function* scanImport(
-  { reader }: ReadContext,
+  context: ReadContext,
   { step: { register }, source }: ImportSet,
   start = "",
 ): AsyncGenerator<ImportedTitle | undefined> {
+  const { reader } = context;
   for (let size = 2, cursor: string | undefined = start; cursor !== undefined; size = Math.min(2 * size, maxPageSize)) {
     const page = await reader.scanRecords(register, cursor, size);
     if (page.damagedNumbers.length > 0) yield undefined;
+    const numbers = page.records.map(({ number }) => number);
+    await prefetchRecords(context, register, numbers);
     for (const record of page.records) {
       const history = await reader.readSteps(register, record.number);
       if (history[0]?.origin === "import" && history[0].sources[0] === source)

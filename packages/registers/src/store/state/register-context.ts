@@ -19,6 +19,7 @@ import type { RegisterReader } from "./register-reader.ts";
 import type { RegisterWriter } from "./register-writer.ts";
 import type { RuleBook } from "./rule-book.ts";
 import type { SearchIndex } from "./search-index.ts";
+import { skipMismatch } from "./skip-mismatch.ts";
 import type { StrangerQuota } from "./stranger-quota.ts";
 
 /** The context that is available both with and without the write lock. */
@@ -116,9 +117,23 @@ export async function requireRecord({ reader }: ReadContext, register: string, n
   return record;
 }
 
+/** A request keeps what it has proved, so it need not read these records and their pending applications one by one. */
+export async function prefetchRecords({ reader }: ReadContext, register: string, records: string[]): Promise<void> {
+  if (records.length <= 2) return;
+  await reader.readIntactRecords(register, records);
+  await reader.listWaiting(register, records).catch(skipMismatch([]));
+}
+
 /** @throws NOT_FOUND */
 export function applicationNotFoundError(register: string, number: number): AttestryError {
   return new AttestryError("NOT_FOUND", `There is no application ${number} in the register "${register}".`);
+}
+
+export interface SealDoubts {
+  /** The last export was read by settings that lacked the seal. */
+  readonly awaitsExport: boolean;
+  /** Whether the record's last row could not be read, or has a seal that waits for a person. */
+  maySeal(number: string): boolean;
 }
 
 /** What the feeds know of the records that they follow, as the log has it. All methods throw UNAVAILABLE_MISMATCH. */
@@ -132,6 +147,8 @@ export interface FeedFacts {
   findImageWithheldAt(register: string, number: string): Promise<number | undefined>;
   /** Whether the settings that these rules approve leave open what the public gets, or which records are sealed. */
   needsChoice(rules: Rules): Promise<boolean>;
+  /** Undefined where no row can hide a record. */
+  readSealDoubts(rules: Rules): Promise<SealDoubts | undefined>;
   /** The papers that were stored for the record's alarms, which it may never have taken. */
   listAlarmPapers(register: string, number: string): Promise<readonly NewClaim["paper"][]>;
   /**
