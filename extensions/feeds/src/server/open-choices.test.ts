@@ -112,8 +112,53 @@ test("old settings that leave unlisted marks public keep taking orders, and show
   assert.deepEqual(await office.anybody.search(orders, "3"), []);
   assert.equal((await office.staff.record(orders, "3")).state, "in force");
 
-  await office.setUp(orders, mappingOf(statedSeal));
-  assert.deepEqual([await listShown(office, "129"), await isAsked(office, orders)], ["19", false]);
+  await office.setUp(orders, mappingOf(sealedBy({ Y: "yes", Yes: "yes", N: "not sealed" })));
+  assert.deepEqual([await listShown(office, "1239"), await isAsked(office, orders)], ["9", false]);
+
+  const night = await office.deliver(orders, { "a.csv": "no,seal\n1,N\n2,Y\n3,Yes\n4,N" });
+  assert.deepEqual(countsOf(night), { added: 1, unchanged: 2, alarming: 1 });
+  assert.equal(await listShown(office, "12349"), "149");
+  assert.deepEqual(await office.anybody.search(orders, "3"), []);
+
+  const [alarm = assert.fail()] = await office.registrar.listAlarms(orders, { state: "open" });
+  await office.registrar.decide(orders, alarm.id, "accepted", "I asked");
+  assert.equal(await listShown(office, "12349"), "149");
+});
+
+test("an order is hidden while its row cannot be read, or its seal waits, but not for another alarm", async (t) => {
+  const office = await startCourt(t);
+  await office.setUp(orders, mappingOf({ ...statedSeal, fields: { court: "{court}" } }));
+  async function send(...rows: string[]): Promise<string> {
+    await office.deliver(orders, { "a.csv": ["no,seal,court", ...rows].join("\n") });
+    return listShown(office, "123");
+  }
+  assert.equal(await send("1,N,East", "2,N,East", "3,N,East"), "123");
+  assert.equal(await send("1,SEALED,East"), "23");
+  assert.equal(await send("2,Y,East", "3,N,West"), "3");
+  assert.equal(await send("1,N,East"), "13");
+
+  for (const { id } of await office.registrar.listAlarms(orders, { state: "open" }))
+    await office.registrar.decide(orders, id, "rejected", "I asked");
+  assert.equal(await listShown(office, "123"), "123");
+});
+
+test("a title's list of instruments is closed while the recorder's feed awaits its choice", async (t) => {
+  const office = await startRecorder(t, { registers: ["instruments", "land"] });
+  await office.setUp(
+    "land",
+    mappingOf({ holders: [{ name: "Ann Roe" }], parcels: ["10-20-A"], fields: { place: "Mill Lane" } }),
+  );
+  await office.deliver("land", { "a.csv": "no,owner\n1,x" });
+  await office.send({ 101: {} });
+  async function readIndex() {
+    const response = await office.server.fetch("/v1/registers/land/records/1/instruments");
+    const [{ instruments, isClosed }] = (await response.json()).indexes;
+    return [instruments.length, isClosed];
+  }
+  assert.deepEqual(await readIndex(), [1, undefined]);
+
+  await approveOldSettings(office, "instruments", {}, mappingWith());
+  assert.deepEqual(await readIndex(), [0, true]);
 });
 
 test("old settings without a choice show only the numbers of deeds, also once the feed is stopped", async (t) => {

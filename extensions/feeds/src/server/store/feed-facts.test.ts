@@ -16,6 +16,7 @@ function createFacts(alarms: Partial<StoredAlarm>[], details?: Partial<AlarmDeta
       return alarms as StoredAlarm[];
     },
     readAlarmDetails: async () => details as AlarmDetails | undefined,
+    readLines: async () => undefined,
     listNights: async () => [],
     readListPage: async <T>(_: string, page: number) => [[["1", "a"]], [["2", "b"]]][page] as T[] | undefined,
     loadHasher: async () => hashText,

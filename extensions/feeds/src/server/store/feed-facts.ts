@@ -1,15 +1,17 @@
 /** Tells the registers which of their records are under review, which papers their alarms keep, and which kinds a mapping has only guessed. */
-import { feedStepNameOf, publicationOf } from "@attestry/core/internal/register";
-import { findKindSource, lacksSeal } from "@attestry/intake/feed";
+import { canHideRecords, feedStepNameOf, publicationOf, sealKind } from "@attestry/core/internal/register";
+import type { Rules } from "@attestry/core/register";
+import { badRowCodes, findKindSource, judgeSeals, lacksSeal } from "@attestry/intake/feed";
 import { batchCalls } from "@attestry/platform/internal/system";
 import type { FeedFacts } from "@attestry/registers/internal/store";
 import type { FeedDefinition } from "../model/feed-definition.ts";
 import { papersOf } from "../model/stored-papers.ts";
 import { isRestored } from "./alarm-state.ts";
 import { type FeedPast, readFeedPast } from "./feed-past.ts";
-import { type FeedStore, listSampleIds, recordKeyOf } from "./feed-store.ts";
+import { type FeedStore, listSampleIds, recordKeyOf, type StoredAlarm } from "./feed-store.ts";
 import { putsUnderReview, readMembers } from "./group-members.ts";
 import { findRecordKey } from "./record-key.ts";
+import { readRefusalEntries } from "./refusal-list.ts";
 
 type RecordTest = (number: string) => boolean;
 type FactStore = Pick<
@@ -17,6 +19,7 @@ type FactStore = Pick<
   | "listAlarms"
   | "listNights"
   | "readListPage"
+  | "readLines"
   | "countAlarmChanges"
   | "readAlarmDetails"
   | "loadHasher"
@@ -71,6 +74,24 @@ function createPaperLister(store: FactStore, feed: string, { alarms }: FeedPast)
   };
 }
 
+/** Only the details say what an alarm changes, so a group, or an alarm whose details are lost, may seal. */
+async function loadSealTest(store: FactStore, { register, visibility }: Rules, past: FeedPast): Promise<RecordTest> {
+  const alarms: StoredAlarm[] = [];
+  for (const alarm of past.alarms.filter(({ kind }) => kind !== "vanished")) {
+    const details = alarm.state === "open" && !alarm.count ? await store.readAlarmDetails(alarm.id) : undefined;
+    if (details?.differences.some(({ name = "" }) => [sealKind, visibility.confidentialBy].includes(name)) ?? true)
+      alarms.push(alarm);
+  }
+  const hasAlarm = await readOpenAlarms(store, register, { ...past, alarms });
+
+  const entries = await readRefusalEntries(store, past.nights);
+  if (entries.some(({ problem, isDismissed }) => !isDismissed && (problem === "lost" || problem === "unlisted")))
+    return () => true;
+  const unread = entries.filter(({ refusal }) => badRowCodes.some((code) => code === refusal?.code));
+  const numbers = new Set(unread.map(({ number }) => number));
+  return (number) => numbers.has(number) || hasAlarm(number);
+}
+
 async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFacts> {
   const past = await readFeedPast(store, feed);
   const isUnderReview = await readOpenAlarms(store, feed, past);
@@ -90,6 +111,7 @@ async function readAlarmFacts(store: FactStore, feed: string): Promise<AlarmFact
 
 export function createFeedFacts(store: FactStore): FeedFacts {
   const alarmsByFeed = new Map<string, { readonly changeCount: number; readonly facts: AlarmFacts }>();
+  const doubtsByFacts = new WeakMap<AlarmFacts, Map<string, ReturnType<FeedFacts["readSealDoubts"]>>>();
   const definitionsByGround = new Map<string, FeedDefinition>();
 
   // A search asks once for each record that it finds.
@@ -107,7 +129,34 @@ export function createFeedFacts(store: FactStore): FeedFacts {
     return definition;
   }
 
+  async function loadSealDoubts(rules: Rules): ReturnType<FeedFacts["readSealDoubts"]> {
+    const past = await readFeedPast(store, rules.register);
+    const nights = past.nights.filter(({ state }) => state !== "unreadable");
+    // A night without a cache has only added late files.
+    const lastExport = nights.findLastIndex(({ state, cache }) => state === "taken" && cache !== undefined);
+    const used = await Array.fromAsync(nights.slice(Math.max(lastExport, 0)), (night) =>
+      findDefinition(`feed ${night.definition}`),
+    );
+
+    const current = await findDefinition(rules.steps[feedStepNameOf("entry")]?.ground ?? "");
+    const readsSeal = current?.mapping.tables.some((table) => judgeSeals(rules, table).length > 0);
+    return {
+      awaitsExport: used.some((definition) => definition === undefined || lacksSeal(rules, definition.mapping)),
+      maySeal: readsSeal ? await loadSealTest(store, rules, past) : () => false,
+    };
+  }
+
   return {
+    async readSealDoubts(rules) {
+      if (!canHideRecords(rules)) return undefined;
+      const loads = doubtsByFacts.getOrInsert(await loadAlarmFacts(rules.register), new Map());
+      return loads
+        .getOrInsertComputed(rules.terms, () => loadSealDoubts(rules))
+        .catch((error) => {
+          loads.delete(rules.terms);
+          throw error;
+        });
+    },
     hasOpenAlarm: async (register, number) => (await loadAlarmFacts(register)).isUnderReview(number),
     findImageWithheldAt: async (register, number) => (await loadAlarmFacts(register)).findImageWithheldAt(number),
     listAlarmPapers: async (register, number) => (await loadAlarmFacts(register)).listPapers(number),

@@ -72,7 +72,10 @@ export async function putList(store: FeedStore, list: string, items: readonly un
 }
 
 /** Undefined if a page is lost. */
-async function readPages<T>(store: FeedStore, pages: StoredPages | undefined): Promise<T[] | undefined> {
+async function readPages<T>(
+  store: Pick<FeedStore, "readListPage">,
+  pages: StoredPages | undefined,
+): Promise<T[] | undefined> {
   const items: T[] = [];
   for (let page = 0; pages !== undefined && page < pages.count; page++) {
     const next = await store.readListPage<T>(`list ${pages.id}`, page);
@@ -83,7 +86,10 @@ async function readPages<T>(store: FeedStore, pages: StoredPages | undefined): P
 }
 
 /** Whatever the stored entries do not account for is one entry, so that the log's count stays open. */
-export async function readRefusalEntries(store: FeedStore, nights: readonly StoredNight[]): Promise<RefusalEntry[]> {
+export async function readRefusalEntries(
+  store: Pick<FeedStore, "loadHasher" | "readLines" | "readListPage">,
+  nights: readonly StoredNight[],
+): Promise<RefusalEntry[]> {
   const night = findRefusalNight(nights);
   if (night === undefined || (night.refusals === undefined && night.counts.refused === 0)) return [];
   const hashText = await store.loadHasher();

@@ -16,7 +16,7 @@ import { isGranted, type RecordState } from "@attestry/core/register";
 import { toIsoTime } from "@attestry/platform/internal/system";
 import type { Shown } from "../../model/viewer.ts";
 import { anonymousViewer } from "../../records/audience/viewer.ts";
-import { isUnderReview } from "../../records/audience/withdrawals.ts";
+import { awaitsChoice, isUnderReview } from "../../records/audience/withdrawals.ts";
 import { listLostNumbers } from "../../records/lost-numbers.ts";
 import { dayField, kindField } from "../../records/mentions.ts";
 import { decryptMentions } from "../../records/record-history.ts";
@@ -136,7 +136,7 @@ export async function readParcelIndexes(context: ReadContext, record: LandRecord
     const view = createRegisterView(context, register, anonymousViewer);
     const profile = await context.profiles.readParsed(register);
     const title = inBothLanguages((language) => localize(profile.title, language) ?? view.rules.title);
-    if (!seesIndexLines(view)) {
+    if (!seesIndexLines(view) || (await awaitsChoice(context, register))) {
       changes.push(await findClosing(context, register));
       return { register, title, instruments: [], isClosed: true };
     }

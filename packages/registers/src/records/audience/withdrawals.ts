@@ -23,12 +23,28 @@ export function isRemoved(context: ReadContext, { register, state }: RecordState
   return state === removedState && wasEverFed(context, register);
 }
 
-/** Whether a feed has written the record, and the agency has yet to choose to publish it. @throws UNAVAILABLE_MISMATCH */
+/** Undefined unless the rules have a feed and show records. The logged rules count, since `asFileHolder` opens the current ones. */
+function findPublishingRules({ ruleBook }: ReadContext, register: string): Rules | undefined {
+  const rules = ruleBook.history(register).at(-1)?.rules;
+  return rules?.steps[entryStepName] && !["nothing", "proofs"].includes(publicationOf(rules)) ? rules : undefined;
+}
+
+/** Whether the agency has yet to choose to publish what the register's feed writes. @throws UNAVAILABLE_MISMATCH */
+export async function awaitsChoice(context: ReadContext, register: string): Promise<boolean> {
+  const rules = findPublishingRules(context, register);
+  return rules !== undefined && (await context.feedFacts?.needsChoice(rules)) === true;
+}
+
+/**
+ * Whether the office may have sealed the record, or a feed has written it and may not publish it yet.
+ * @throws UNAVAILABLE_MISMATCH
+ */
 export async function isUnpublished(context: ReadContext, { register, number }: RecordState): Promise<boolean> {
-  // The logged rules count, since `asFileHolder` opens the current ones.
-  const rules = context.ruleBook.history(register).at(-1)?.rules;
-  if (rules?.steps[entryStepName] === undefined || ["nothing", "proofs"].includes(publicationOf(rules))) return false;
-  if ((await context.feedFacts?.needsChoice(rules)) !== true) return false;
+  const rules = findPublishingRules(context, register);
+  const doubts = rules && (await context.feedFacts?.readSealDoubts(rules));
+  if (doubts?.maySeal(number)) return true;
+
+  if (!doubts?.awaitsExport && !(await awaitsChoice(context, register))) return false;
   return (await context.reader.readSteps(register, number)).some(({ origin }) => origin === "feed");
 }
 
