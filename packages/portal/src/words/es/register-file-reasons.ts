@@ -13,7 +13,7 @@ export const fileReasons = {
     "la participación {0} es un redondeo de {1}; dé formato de fracción a la columna, o escríbala como texto, como 1/3",
   "line-break": "en {0} hay un salto de línea; escriba un solo nombre en una línea",
   "cut-short":
-    "El servicio dejó registros fuera de este archivo (exceededTransferLimit). Descargue la capa completa, por ejemplo con la exportación del sitio o con ogr2ogr.",
+    "El sitio de mapas dejó filas fuera de este archivo (exceededTransferLimit). Descargue la capa completa, por ejemplo con la exportación del sitio o con ogr2ogr.",
   "line-length":
     "su línea no tiene {0} caracteres, como las demás, así que sus celdas pueden estar cortadas o desplazadas",
   "no-xml": "No se lee XML. Haga que el sistema exporte CSV, texto de ancho fijo o un libro (.xlsx).",
