@@ -125,14 +125,18 @@ test("old settings that leave unlisted marks public keep taking orders, and show
   assert.equal(await listShown(office, "12349"), "149");
 });
 
-test("an order is hidden while its row cannot be read, or its seal waits, but not for another alarm", async (t) => {
+test("an order is hidden while its seal cannot be read, or its seal waits, but not for another alarm", async (t) => {
   const office = await startCourt(t);
-  await office.setUp(orders, mappingOf({ ...statedSeal, fields: { court: "{court}" } }));
+  await office.setUp(
+    orders,
+    mappingOf({ ...statedSeal, fields: { court: { from: "{court}", codes: { East: "East", West: "West" } } } }),
+  );
   async function send(...rows: string[]): Promise<string> {
     await office.deliver(orders, { "a.csv": ["no,seal,court", ...rows].join("\n") });
     return listShown(office, "123");
   }
   assert.equal(await send("1,N,East", "2,N,East", "3,N,East"), "123");
+  assert.equal(await send("1,N,Unlisted"), "123");
   assert.equal(await send("1,SEALED,East"), "23");
   assert.equal(await send("2,Y,East", "3,N,West"), "3");
   assert.equal(await send("1,N,East"), "13");

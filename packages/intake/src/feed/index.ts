@@ -52,4 +52,4 @@ export { findKindSource } from "./kind-source.ts";
 export { createMemorySpool, findTableFiles, type RowSpool, readExport } from "./read-export.ts";
 export { parseRecordedTime } from "./recorded-time.ts";
 export { type BadRow, badRowCodes, type ExportedRecord } from "./row-parts.ts";
-export { judgeSeals, lacksSeal } from "./stated-seal.ts";
+export { lacksSeal, listSealColumns } from "./stated-seal.ts";

@@ -2,7 +2,7 @@
 import { hasSealing, sealKind } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
 import type { FeedMapping, FeedTable } from "./feed-mapping.ts";
-import { type FeedValue, notSealed } from "./feed-value.ts";
+import { type FeedValue, listValueColumns, notSealed } from "./feed-value.ts";
 
 const isPublic = (meaning: string): boolean => meaning === "" || meaning === notSealed;
 
@@ -20,10 +20,18 @@ function isClearSecrecy(value: FeedValue): boolean {
 }
 
 /** For each value of the table that can hide a record, whether it is clear. An export may lack an optional table. */
-export function judgeSeals({ visibility }: Rules, { entries = [], fields, isOptional }: FeedTable): boolean[] {
+function judgeSeals({ visibility }: Rules, { entries = [], fields, isOptional }: FeedTable): boolean[] {
   const marks = entries.flatMap(({ kind, name }) => (kind === sealKind ? isClearMark(name) : []));
   const secrecy = fields?.[visibility.confidentialBy ?? ""];
   return [...marks, ...(secrecy ? [isClearSecrecy(secrecy)] : [])].map((isClear) => isClear && !isOptional);
+}
+
+/** The columns whose cells can hide a record. */
+export function listSealColumns({ visibility }: Rules, { tables }: FeedMapping): string[] {
+  return tables.flatMap(({ entries = [], fields }) => {
+    const marks = entries.flatMap(({ kind, name }) => (kind === sealKind ? name : []));
+    return [marks, fields?.[visibility.confidentialBy ?? ""] ?? []].flat().flatMap((value) => listValueColumns(value));
+  });
 }
 
 /** False for a register in which no row can hide its record. */

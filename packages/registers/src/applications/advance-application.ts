@@ -65,13 +65,19 @@ export async function reevaluatePending(tx: WriteLock, register: string, records
     records === undefined
       ? tx.reader.findWaiting(register).then(({ knownItems }) => knownItems)
       : tx.reader.listWaiting(register, records);
-  const applications = await waiting.catch(skipMismatch([]));
-  const numbers = applications.map(({ number }) => number);
+  const numbers = (await waiting.catch(skipMismatch([]))).map(({ number }) => number);
   await reevaluateInOrder(tx, register, numbers);
 
-  // If the change has completed the redo of an import, no title of that import may be corrected alone.
-  for (const { step } of records === undefined ? [] : applications)
-    if (await redoesWholeImport(tx, tx.ruleBook.current(register).rules, step)) return reevaluatePending(tx, register);
+  for (const number of records === undefined ? [] : numbers) {
+    const application = await tx.reader.readApplication(register, number).catch(skipMismatch(undefined));
+    if (application && (await completesRedo(tx, application))) return reevaluatePending(tx, register);
+  }
+}
+
+/** Whether the application has gone through as a part of an import's redo. The import's other titles must then follow. */
+export async function completesRedo(tx: WriteLock, { register, state, step }: RegisterApplication): Promise<boolean> {
+  const isApproved = state === "registered" || state === "submitted";
+  return isApproved && (await redoesWholeImport(tx, tx.ruleBook.current(register).rules, step));
 }
 
 /** Re-evaluates those of the applications that are still pending. The transaction must lock all registers. */

@@ -18,6 +18,7 @@ import type { RegisterContext, WriteLock } from "../store/state/register-context
 import {
   type ApplicationOutcome,
   advanceInIsolation,
+  completesRedo,
   reevaluatePending,
   reevaluateWaiting,
 } from "./advance-application.ts";
@@ -26,7 +27,6 @@ import { decideTogether, valuesOf } from "./decide-together.ts";
 import { withAnswer } from "./questions.ts";
 import { checkNotRemoved } from "./removed-signers.ts";
 import { evictUnlisted, withSignature } from "./stranger-applications.ts";
-import { redoesWholeImport } from "./takings/whole-import.ts";
 
 /** How long the last signer waits for the ledger; after that the application is reported as in progress. */
 const ledgerTimeoutMs = 3000;
@@ -138,13 +138,9 @@ async function addApproval(tx: WriteLock, checked: CheckedApproval): Promise<App
 
 /** The other corrections of an import have waited for the last approval. */
 async function registerRestOfSet(tx: WriteLock, results: Results): Promise<void> {
-  for (const result of results) {
-    if (result.status === "rejected") continue;
-    const { register, state, step } = result.value.application;
-    const isApproved = state === "registered" || state === "submitted";
-    if (isApproved && (await redoesWholeImport(tx, tx.ruleBook.current(register).rules, step)))
-      return reevaluatePending(tx, register);
-  }
+  for (const result of results)
+    if (result.status === "fulfilled" && (await completesRedo(tx, result.value.application)))
+      return reevaluatePending(tx, result.value.application.register);
 }
 
 /**

@@ -1,7 +1,7 @@
 /** Tells the registers which of their records are under review, which papers their alarms keep, and which kinds a mapping has only guessed. */
 import { canHideRecords, feedStepNameOf, publicationOf, sealKind } from "@attestry/core/internal/register";
 import type { Rules } from "@attestry/core/register";
-import { badRowCodes, findKindSource, judgeSeals, lacksSeal } from "@attestry/intake/feed";
+import { badRowCodes, findKindSource, lacksSeal, listSealColumns } from "@attestry/intake/feed";
 import { batchCalls } from "@attestry/platform/internal/system";
 import type { FeedFacts } from "@attestry/registers/internal/store";
 import type { FeedDefinition } from "../model/feed-definition.ts";
@@ -75,7 +75,12 @@ function createPaperLister(store: FactStore, feed: string, { alarms }: FeedPast)
 }
 
 /** Only the details say what an alarm changes, so a group, or an alarm whose details are lost, may seal. */
-async function loadSealTest(store: FactStore, { register, visibility }: Rules, past: FeedPast): Promise<RecordTest> {
+async function loadSealTest(
+  store: FactStore,
+  { register, visibility }: Rules,
+  past: FeedPast,
+  sealColumns: readonly string[],
+): Promise<RecordTest> {
   const alarms: StoredAlarm[] = [];
   for (const alarm of past.alarms.filter(({ kind }) => kind !== "vanished")) {
     const details = alarm.state === "open" && !alarm.count ? await store.readAlarmDetails(alarm.id) : undefined;
@@ -85,9 +90,14 @@ async function loadSealTest(store: FactStore, { register, visibility }: Rules, p
   const hasAlarm = await readOpenAlarms(store, register, { ...past, alarms });
 
   const entries = await readRefusalEntries(store, past.nights);
-  if (entries.some(({ problem, isDismissed }) => !isDismissed && (problem === "lost" || problem === "unlisted")))
-    return () => true;
-  const unread = entries.filter(({ refusal }) => badRowCodes.some((code) => code === refusal?.code));
+  // A bad date or status must not hide an order that is in force.
+  const unread = entries.filter(({ refusal }) => {
+    const isOtherCell = refusal?.column !== undefined && !sealColumns.includes(refusal.column);
+    return !isOtherCell && badRowCodes.some((code) => code === refusal?.code);
+  });
+  const hasProblem = (name: string): boolean => entries.some((entry) => !entry.isDismissed && entry.problem === name);
+  if (hasProblem("lost") || (hasProblem("unlisted") && unread.length > 0)) return () => true;
+
   const numbers = new Set(unread.map(({ number }) => number));
   return (number) => numbers.has(number) || hasAlarm(number);
 }
@@ -139,10 +149,10 @@ export function createFeedFacts(store: FactStore): FeedFacts {
     );
 
     const current = await findDefinition(rules.steps[feedStepNameOf("entry")]?.ground ?? "");
-    const readsSeal = current?.mapping.tables.some((table) => judgeSeals(rules, table).length > 0);
+    const sealColumns = current === undefined ? [] : listSealColumns(rules, current.mapping);
     return {
       awaitsExport: used.some((definition) => definition === undefined || lacksSeal(rules, definition.mapping)),
-      maySeal: readsSeal ? await loadSealTest(store, rules, past) : () => false,
+      maySeal: sealColumns.length > 0 ? await loadSealTest(store, rules, past, sealColumns) : () => false,
     };
   }
 

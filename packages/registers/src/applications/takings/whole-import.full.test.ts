@@ -219,6 +219,19 @@ test("the redo of an unused import", async (t) => {
     assert.deepEqual(await listOwners(), otherOwners);
   });
 
+  await t.test("a member that lacks an approval does not complete its set", async () => {
+    const { rowsOf, file, correct, listOwners } = await importTitles();
+    await correct(rowsOf(otherOwners));
+    const set = await file(rowsOf(owners));
+    await approveSet(set, [officer]);
+    for (const application of [set, set + 1]) await approve(application, senior);
+
+    const lien = { verb: "add", kind: "lien", party: clerk.party, amount: 100 } as const;
+    const victim = office.recordAt("land", rowsOf(owners)[2]?.number ?? "");
+    await admin.refuse("land", (await victim.lodge({ step: "file-lien", change: [lien] })).application, "No.");
+    assert.deepEqual(await listOwners(), otherOwners);
+  });
+
   await t.test("a late member does not join a finished set", async () => {
     const { rowsOf, correct, cancel, read } = await importTitles([...owners, "Flo Oak"]);
     await cancel();
