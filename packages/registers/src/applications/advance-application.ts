@@ -41,10 +41,10 @@ import { applyCourtStep } from "./court-steps.ts";
 import { decideTogether, maxPageSize, valuesOf } from "./decide-together.ts";
 import { createEvaluator, isUnsigned } from "./evaluator.ts";
 import { findSupportingOrders } from "./orders-in-force.ts";
-import { redoesWholeImport } from "./takings/whole-import.ts";
 import { keepInQueue, reviseIfOvertaken } from "./overtaken.ts";
 import { withoutRemovedSigners } from "./removed-signers.ts";
 import { holdIfUnlisted } from "./stranger-applications.ts";
+import { redoesWholeImport } from "./takings/whole-import.ts";
 
 /** An application after an operation on it. */
 export interface ApplicationOutcome {
