@@ -134,14 +134,19 @@ test("a case of 0.4.0 is listed, and is found by its number with its exhibit", a
   assert.equal((await get("/v1/objects?case=2026-1187")).objects.length, 1);
 });
 
-test("a deed that 0.5.0 was fed is certified with its own day", { skip: noPdfText }, async (t) => {
+test("a deed that 0.5.0 was fed is certified with its own day, and waits for a choice to be public", {
+  skip: noPdfText,
+}, async (t) => {
   const data = unpackReleased(6, temporaryFolder(t));
   const { url, token } = await startTestServer(t, {
     data,
     publicUrl: "http://localhost:18738",
     timeZone: "America/Chicago",
   });
-  const text = textOf(await officeAt(url, token).stranger.paper("101", "certified-copy"));
+  const { stranger, clerk } = officeAt(url, token);
+  await assert.rejects(stranger.paper("101", "certified-copy"), /is not published/);
+
+  const text = textOf(await clerk.paper("101", "certified-copy"));
   assert.match(text, /Received\s+January 5, 2026(?! at)/);
 });
 
