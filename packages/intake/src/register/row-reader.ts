@@ -114,6 +114,51 @@ export function createRowReader(
     ? { why: ["no-number"] }
     : { why: ["no-number-column"], question: createColumnQuestion(table, "number") };
   const addPrefix = (number: string): string => number && (mapping.numberPrefix ?? "") + number;
+
+  function checkRow(tableRow: Row, cells: readonly string[]): void {
+    const fault = findSurplus(cells) ?? table.faults?.get(tableRow.row);
+    if (fault !== undefined) throw new UnreadableRowError(fault);
+
+    for (const check of checks) {
+      const reason = check(tableRow);
+      if (reason !== undefined) throw new UnreadableRowError(reason);
+    }
+
+    const endedError = checkEnded?.(tableRow);
+    if (endedError !== undefined) throw endedError;
+  }
+
+  function readFieldValues(cells: readonly string[]): (readonly [name: string, value: string])[] {
+    const values = readFields(cells).map(
+      ([name, text]) => [name, name === sealField ? decodeSeal(text) : text] as const,
+    );
+    const totalsField = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
+    if (totalsField !== undefined && !mapping.isOwn) throw new UnreadableRowError(["totals", totalsField[1]]);
+    return values;
+  }
+
+  function readContents(cells: readonly string[]): Omit<ParsedRow, "row" | "number"> {
+    const values = readFieldValues(cells);
+    const { careOf, ...holderInfo } = readHolders(cells);
+
+    const state = readState(cells);
+    const isSealed = state === sealedMeaning && sealField !== undefined;
+    if (isSealed) values.push([sealField, "existence"]);
+
+    // An area belongs to a parcel. Without a parcel's number, which is never made up, the area is kept as text.
+    const parcel = parcelReader.read(cells);
+    const looseArea = parcel?.number === "" ? formatParcelArea(parcel, "en") : undefined;
+
+    return {
+      state: isSealed ? "" : state,
+      ...holderInfo,
+      hasShare: mapping.share !== undefined,
+      parcel: parcel?.number ? parcel : undefined,
+      entry: readEntry(cells),
+      fields: Object.fromEntries([["care of", careOf], ["area", looseArea], ...values].filter(([, value]) => value)),
+    };
+  }
+
   const read = (tableRow: Row, index: number): ParsedRow | RefusedRow => {
     const misplacedRow = misplacedRows.get(tableRow.row);
     if (misplacedRow !== undefined)
@@ -130,37 +175,8 @@ export function createRowReader(
     if (/^\d([.,]\d+)?E\+\d+$/.test(rawNumbers[index] ?? "")) return { row, why: ["shortened-number", recordNumber] };
     if (recordNumber.length > maxLengths.number) return { row, why: ["long-number", maxLengths.number] };
     try {
-      const fault = findSurplus(cells) ?? table.faults?.get(row);
-      if (fault !== undefined) throw new UnreadableRowError(fault);
-      for (const check of checks) {
-        const reason = check(tableRow);
-        if (reason !== undefined) throw new UnreadableRowError(reason);
-      }
-      const endedError = checkEnded?.(tableRow);
-      if (endedError !== undefined) throw endedError;
-      const values = readFields(cells).map(
-        ([name, text]) => [name, name === sealField ? decodeSeal(text) : text] as const,
-      );
-      const totalsField = values.find(([name, value]) => name === "name" && /^(sub|grand )?totals?:?$/i.test(value));
-      if (totalsField !== undefined && !mapping.isOwn) throw new UnreadableRowError(["totals", totalsField[1]]);
-      const { careOf, ...holderInfo } = readHolders(cells);
-      const state = readState(cells);
-      const isSealed = state === sealedMeaning && sealField !== undefined;
-      if (isSealed) values.push([sealField, "existence"]);
-
-      const parcel = parcelReader.read(cells);
-      // An area belongs to a parcel. Without a parcel's number, which is never made up, the area is kept as text.
-      const looseArea = parcel?.number === "" ? formatParcelArea(parcel, "en") : undefined;
-      return {
-        row,
-        number: recordNumber,
-        state: isSealed ? "" : state,
-        ...holderInfo,
-        hasShare: mapping.share !== undefined,
-        parcel: parcel?.number ? parcel : undefined,
-        entry: readEntry(cells),
-        fields: Object.fromEntries([["care of", careOf], ["area", looseArea], ...values].filter(([, value]) => value)),
-      };
+      checkRow(tableRow, cells);
+      return { row, number: recordNumber, ...readContents(cells) };
     } catch (error) {
       if (!(error instanceof UnreadableRowError)) throw error;
       return { row, number: recordNumber, why: error.reason, ...(error.question && { question: error.question }) };
